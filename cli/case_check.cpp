@@ -21,7 +21,7 @@ void check_capacity(const ScenarioArguments& scenario,
                     const Case& row,
                     RunResult& result) {
   how.effort = std::min(how.effort, planning::kVariantEffort);
-  planning::Trials trials = trials_of(scenario, how, true);
+  planning::Trials trials = trials_of(scenario, how);
   const Capacity found = planning::load_test_capacity(trials, row.capacity->parameter);
   const bool is_stopped = !trials.stop_reason().empty();
   if (is_stopped && result.complete) {

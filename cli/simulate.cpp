@@ -62,6 +62,9 @@ FinishedRun simulate_on(const Machine& machine,
     if (arguments.advises_jumps && !plan.keys.run.skip_quiet) {
       supervised.advise_if_slow("--skip-quiet estimates its steady times instead.");
     }
+    if (steering.pacing != nullptr) {
+      supervised.forget_end();
+    }
     const auto go_on = [&supervised](std::uint32_t replication, Time reached) {
       return supervised.go_on(replication, reached);
     };
@@ -180,13 +183,10 @@ planning::Runner runner_of(const ScenarioArguments& scenario,
           .threads = threads_of(arguments)};
 }
 
-planning::Trials trials_of(const ScenarioArguments& scenario,
-                           const SimulateArguments& arguments,
-                           bool may_reduce) {
+planning::Trials trials_of(const ScenarioArguments& scenario, const SimulateArguments& arguments) {
   return planning::Trials({.scenario = request_of(scenario),
                            .runner = runner_of(scenario, arguments),
-                           .effort = static_cast<std::uint64_t>(arguments.effort),
-                           .may_reduce = may_reduce});
+                           .effort = static_cast<std::uint64_t>(arguments.effort)});
 }
 
 }  // namespace napkin::cli

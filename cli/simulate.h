@@ -54,7 +54,6 @@ void add_simulate_options(Command& command, SimulateArguments& arguments);
 
 /// The variants of a scenario, with that runner.
 [[nodiscard]] planning::Trials trials_of(const ScenarioArguments& scenario,
-                                         const SimulateArguments& arguments,
-                                         bool may_reduce);
+                                         const SimulateArguments& arguments);
 
 }  // namespace napkin::cli

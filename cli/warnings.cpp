@@ -73,7 +73,7 @@ void warn_of_size(const ScenarioPlan& plan) {
 
 void print_warnings(const ScenarioPlan& plan) {
   for (const Diagnostic& warning : plan.warnings) {
-    if (warning.code == NoticeCode::kAdvice) {
+    if (warning.code == NoticeCode::kAdvice || warning.code == NoticeCode::kSlice) {
       continue;  // the answer has it
     }
     print_warning(warning.mark,

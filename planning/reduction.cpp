@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
-#include <numeric>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,10 +10,11 @@
 #include "planning/changing_load.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/slice.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
 #include "sim/spec/evidence_keys.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::planning {
 
@@ -23,31 +23,48 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Numbers of requests between components in a run. A search takes about twenty runs. It takes
-/// minutes above kRequestsMax, and some seconds at kRequestsWanted.
+/// minutes above kRequestsMax, and some seconds at kRequestsWanted. A steady run loses nothing if
+/// it is reduced, so its limit is lower.
 constexpr double kRequestsMax = 8e6;
+constexpr double kSteadyRequestsMax = 400'000;
 constexpr double kRequestsWanted = 1e6;
 constexpr Duration kMeasuredMin = 3s;
-constexpr Duration kMeasuredMax = 10s;  ///< else a larger part of the system is better
-constexpr std::int64_t kPartsMax = 64;
+constexpr Duration kMeasuredMax = 10s;
 
 double requests_per_second(const ScenarioPlan& plan) {
   return requests_of(Traffic(plan));
 }
 
-/// The smallest slice that has at least the wanted number of requests.
-std::int64_t parts_for(const ScenarioPlan& plan, double requests) {
-  std::int64_t parts = 1;
-  if (!popular_keys(plan).empty()) {
-    return parts;
-  }
-  for (std::int64_t next = 2; next <= kPartsMax; ++next) {
-    Diagnostics indivisible;
-    const bool is_large = requests / static_cast<double>(next) >= kRequestsWanted;
-    if (is_large && !slice_settings(plan, next, indivisible).empty()) {
-      parts = next;
+/// True if the load, the system and the objectives are the same all the time.
+bool is_unchanging(const ScenarioPlan& plan) {
+  const bool changes = std::ranges::any_of(SystemModel(plan).loads(), [](const LoadShape* load) {
+    return load->is_closed || load->is_recorded || !load->hold_peak.empty() ||
+           !load->spikes.empty();
+  });
+  // A shorter run would not reach a window, or the goal of a count.
+  const bool needs_length = std::ranges::any_of(plan.expectations, [](const Expectation& one) {
+    const Measure& measure = one.measure;
+    return !measure.window.is_whole() ||
+           (!measure.quantile && measure.info.pooling != Pooling::kRatio &&
+            symbol_of(one.comparison).front() == '>');
+  });
+  return !changes && !needs_length && plan.keys.timeline.empty() && plan.controls.empty() &&
+         !plan.keys.run.warm_up.automatic && !plan.until;
+}
+
+/// The time in which the slowest queue forgets its state. For c servers with the service time s at
+/// the utilisation u, that is s / (c (1 - sqrt(u))^2).
+Duration relaxation_time(const ScenarioPlan& plan) {
+  double longest = 0;
+  for (const ResourceForecast& one : steady_loads(Traffic(plan)).known) {
+    // An overloaded resource shows at once.
+    if (one.servers && one.load < 1) {
+      const double each = one.capacity / static_cast<double>(one.servers->instances);
+      const double room = 1 - std::sqrt(std::min(one.load, kBusyMost));
+      longest = std::max(longest, one.hold_ns / each / (room * room));
     }
   }
-  return parts;
+  return Law::to_duration(longest);
 }
 
 /// The spikes with their shape, and the highest one from `since` on. Nothing if that is earlier.
@@ -143,15 +160,30 @@ void Reduction::shorten(ScenarioPlan& plan) const {
   plan.claims.clear();
 }
 
-std::optional<Reduction> reduction_for(const ScenarioPlan& plan, bool may_slice) {
+bool is_steady(const ScenarioPlan& plan) {
+  return is_unchanging(plan) && std::ranges::none_of(plan.expectations, [](const Expectation& one) {
+           return one.measure.info.pooling == Pooling::kTotal || one.measure.function == "max";
+         });
+}
+
+bool is_large(const ScenarioPlan& plan) {
+  const RunKeys& run = plan.keys.run;
+  return run.duration - run.warm_up.length > kMeasuredMin &&
+         requests_per_second(plan) * to_seconds(run.duration) >
+             (is_steady(plan) ? kSteadyRequestsMax : kRequestsMax);
+}
+
+double events_of_run(const ScenarioPlan& plan) {
+  constexpr double kEventsOfRequest = 4;
+  return kEventsOfRequest * requests_per_second(plan) * to_seconds(plan.keys.run.duration);
+}
+
+Reduction reduction_for(const ScenarioPlan& plan, std::int64_t parts) {
   const double rate = requests_per_second(plan);
   const Duration warm_up = plan.keys.run.warm_up.length;
-  const Duration measured = plan.keys.run.duration - warm_up;
-  if (rate * to_seconds(plan.keys.run.duration) <= kRequestsMax || measured <= kMeasuredMin) {
-    return std::nullopt;
-  }
-  const std::int64_t parts = may_slice ? parts_for(plan, rate * to_seconds(kMeasuredMax)) : 1;
-  const double seconds = std::ceil(kRequestsWanted * static_cast<double>(parts) / rate);
+  const Duration measured = std::max(plan.keys.run.duration - warm_up, kMeasuredMin);
+  const double seconds =
+      std::ceil(kSteadyRequestsMax * static_cast<double>(parts) / std::max(rate, 1.0));
   const Duration wanted = static_cast<std::int64_t>(seconds) * Duration{1s};
   Duration duration = warm_up + std::clamp(wanted, kMeasuredMin, measured);
   for (const TimelineEntry& entry : plan.keys.timeline) {
@@ -168,19 +200,7 @@ bool shorten_to_requests(ScenarioPlan& plan) {
   constexpr double kRequestsLeast = 50'000;
   constexpr Duration kShortest = 6s;
   RunKeys& run = plan.keys.run;
-  const bool changes = std::ranges::any_of(SystemModel(plan).loads(), [](const LoadShape* load) {
-    return load->is_closed || load->is_recorded || !load->hold_peak.empty() ||
-           !load->spikes.empty();
-  });
-  // A shorter run would not reach a window, or the goal of a count.
-  const bool needs_length = std::ranges::any_of(plan.expectations, [](const Expectation& one) {
-    const Measure& measure = one.measure;
-    return !measure.window.is_whole() ||
-           (!measure.quantile && measure.info.pooling != Pooling::kRatio &&
-            symbol_of(one.comparison).front() == '>');
-  });
-  if (changes || needs_length || !plan.keys.timeline.empty() || !plan.controls.empty() ||
-      run.warm_up.automatic || plan.until) {
+  if (!is_unchanging(plan)) {
     return false;
   }
   const double seconds = std::ceil(kRequestsLeast / std::max(requests_of_users(plan), 1e-3));
@@ -194,13 +214,37 @@ bool shorten_to_requests(ScenarioPlan& plan) {
   return true;
 }
 
-bool fit_whole_run(ScenarioPlan& plan) {
+void shorten_to_stretch(ScenarioPlan& plan, const Settling& settling) {
+  constexpr double kUserRequestsLeast = 25'000;
+  constexpr Duration kStep = 100ms;
+  RunKeys& run = plan.keys.run;
+  const Duration relaxation = relaxation_time(plan);
+  const auto in_steps = [kStep](Duration time) {
+    return (time + kStep - Duration{1}) / kStep * kStep;
+  };
+  const Duration warm_up = in_steps(std::max(settling.warm_up, relaxation));
+  const Duration measured = in_steps(std::max(
+      {settling.stretch,
+       Duration{1s},
+       2 * relaxation,
+       Law::to_duration(1e9 * kUserRequestsLeast / std::max(requests_of_users(plan), 1e-3))}));
+  if (warm_up + measured < run.duration) {
+    run.warm_up.length = std::min(run.warm_up.length, warm_up);
+    run.duration = warm_up + measured;
+    run.replications = 1;
+    plan.claims.clear();
+  }
+}
+
+bool fit_whole_run(ScenarioPlan& plan, bool keeps_length) {
   constexpr Duration kAfterwards = 2s;
   constexpr double kWholeRequestsMax = 1e8;
   RunKeys& run = plan.keys.run;
   const double rate = std::max(requests_per_second(plan), 1.0);
   const Duration affordable = Law::to_duration(1e9 * kRequestsWanted / rate);
-  run.duration = std::min(run.duration, std::max(end_of_events(plan) + kAfterwards, affordable));
+  if (!keeps_length || rate * to_seconds(run.duration) > kWholeRequestsMax) {
+    run.duration = std::min(run.duration, std::max(end_of_events(plan) + kAfterwards, affordable));
+  }
   const double requests = rate * to_seconds(run.duration);
   run.replications = requests > kRequestsWanted ? 1 : run.replications;
   return requests <= kWholeRequestsMax;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>  // optional
 #include <string>    // string
 #include <vector>
@@ -21,16 +22,41 @@ struct Reduction {
   void shorten(ScenarioPlan& plan) const;
 };
 
-/// Nothing for a system whose runs are short enough. `may_slice`: false if it is a slice already.
-[[nodiscard]] std::optional<Reduction> reduction_for(const ScenarioPlan& plan, bool may_slice);
+/// True if a search cannot afford its runs as they are written.
+[[nodiscard]] bool is_large(const ScenarioPlan& plan);
+
+/// The runs of a large system that is divided into so many parts.
+[[nodiscard]] Reduction reduction_for(const ScenarioPlan& plan, std::int64_t parts);
+
+/// True if nothing changes over the run, and no objective depends on its length.
+[[nodiscard]] bool is_steady(const ScenarioPlan& plan);
+
+/// The times that the calendar of a calm run needs before it can jump.
+struct Settling {
+  Duration warm_up{0};
+  Duration stretch{0};
+  /// False if it has not jumped. Such short runs may then miss what happens only now and then, so
+  /// they confirm nothing.
+  bool is_proven = true;
+  /// True if a later phase may do harm, such as the end of a leak. Only a run of the written length
+  /// that runs on can confirm a load then.
+  bool has_later_phase = false;
+};
+
+/// Shortens a steady run to these times. The queues of a busy resource get more.
+void shorten_to_stretch(ScenarioPlan& plan, const Settling& settling);
+
+/// The events of one exact run, roughly.
+[[nodiscard]] double events_of_run(const ScenarioPlan& plan);
 
 /// Shortens a steady run to the requests that can decide its objectives. Returns false, and changes
 /// nothing, if the run is not steady, or if that would save less than half of it.
 bool shorten_to_requests(ScenarioPlan& plan);
 
 /// Shortens the run of a large system, but keeps its faults, its peaks and the windows of its
-/// objectives. Returns false if the run is still too long for a search.
-[[nodiscard]] bool fit_whole_run(ScenarioPlan& plan);
+/// objectives. With `keeps_length`, it shortens only a run that is too long for a search. Returns
+/// false if the run is still too long.
+[[nodiscard]] bool fit_whole_run(ScenarioPlan& plan, bool keeps_length);
 
 /// The time in which a run must contain the peaks of the load.
 struct PeakWindow {

@@ -19,12 +19,22 @@
 
 namespace napkin::planning {
 
-/// A fleet that is probably enough.
+/// An answer on the way to the confirmed one: a fleet that is probably enough, or a finding.
 struct Guess {
   std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
   double dollars = 0;                   ///< a month, for machines and storage
   bool has_run = false;       ///< it has passed its first tests; else only arithmetic speaks for it
   bool is_confirmed = false;  ///< it is enough, but the search goes on for a cheaper one
+  std::string finding{};      ///< "web is full at 970/s"; empty for a fleet
+  std::string runs{};         ///< that it rests on: "short runs of 1/4 of the system"; may be empty
+  std::uint64_t events = 0;   ///< of the search until then
+};
+
+/// A costly test that a search is about to run.
+struct Wait {
+  std::string work;  ///< "Confirming 345k/s"
+  double events = 0;
+  std::uint64_t events_so_far = 0;
 };
 
 /// The services that a search needs from its caller.
@@ -40,8 +50,10 @@ struct Runner {
   /// Ends the search if it returns false. The answer is then incomplete.
   std::function<bool()> go_on = [] { return true; };
 
-  /// Gets the answer of arithmetic, before the first run, and the first confirmed fix.
+  /// Gets the answer of arithmetic, before the first run, and then each better one.
   std::function<void(const Guess&)> announce = [](const Guess&) {};
+  /// May be called on any thread.
+  std::function<void(const Wait&)> expect = [](const Wait&) {};
   /// Gets each verdict on the way: of a load, a fleet or a failure. May be called on any thread.
   std::function<void(const std::string& subject, Verdict)> tell = [](const std::string&, Verdict) {
   };

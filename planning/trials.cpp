@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 #include "planning/changing_load.h"
@@ -10,7 +11,9 @@
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::planning {
 
@@ -89,6 +92,53 @@ bool is_far_off(const Expectation& objective, const RunResult& result, double ti
          operation->tally.error_ratio() > times * objective.limit.value;
 }
 
+/// As in the calendar, a warm-up and a stretch are several times as long as the slowest requests.
+Settling settling_for_requests(const RunResult& result) {
+  std::int64_t slowest = 0;
+  for (const OperationResult& operation : result.operations) {
+    slowest = std::max({slowest, operation.latency.value_at_quantile(0.999), operation.open.max()});
+  }
+  return {std::max<Duration>(3 * Duration{slowest}, 500ms), 4 * Duration{slowest}};
+}
+
+Settling settling_of(const RunResult& look) {
+  Settling times = settling_for_requests(look);
+  times.has_later_phase =
+      !std::ranges::all_of(look.slow_processes, &SlowProcess::is_likely_harmless);
+  times.is_proven = !look.skipping.spans.empty() && !times.has_later_phase;
+  if (look.skipping.spans.empty()) {
+    times.stretch = std::max<Duration>(times.stretch, 2s);
+  } else {
+    const SkippedSpan& first = look.skipping.spans.front();
+    times.stretch = Law::to_duration(1e9 * to_seconds(first.until - first.since) /
+                                     std::max(first.weight - 1, 1.0));
+  }
+  return times;
+}
+
+/// True if a stretch was too short for its own requests, or has shown a later phase.
+bool outgrows(const RunResult& stretch) {
+  return settling_for_requests(stretch).stretch > stretch.measured() ||
+         !std::ranges::all_of(stretch.slow_processes, &SlowProcess::is_likely_harmless);
+}
+
+/// A run above 90% busy cannot jump to a distant phase, but a run at a lower load can.
+void withhold_unreached(RunResult& result) {
+  const Notice* const doubt = result.notices.find(NoticeCode::kLeak) != nullptr
+                                  ? result.notices.find(NoticeCode::kLeak)
+                                  : result.notices.find(NoticeCode::kLaterPhase);
+  if (doubt == nullptr || !result.bottleneck || !is_full(result.bottleneck->level)) {
+    return;
+  }
+  for (ExpectationResult& objective : result.expectations) {
+    if (objective.verdict == Verdict::kMet) {
+      objective.verdict = Verdict::kInconclusive;
+      objective.invalid = NoticeCode::kLaterOverload;
+      objective.reason = doubt->text;
+    }
+  }
+}
+
 }  // namespace
 
 RunSize size_of(const RunResult& result) {
@@ -102,21 +152,95 @@ Trials::Trials(Options options)
       further_events_(options.effort),
       full_limiters_(full_limiters(whole_plan())) {}
 
-std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
-                                         const RunSize& size) {
-  CompiledScenario scenario = load_whole(settings);
-  ScenarioPlan& plan = scenario.plan;
-  plan.claims.clear();
-  ++plan.keys.run.seed;
-  if (!reduction() && slice().empty()) {
-    lengthen(plan, size);
-  } else if (!fit_whole_run(plan)) {
+std::optional<FirstLook> Trials::first_look(const std::vector<std::string>& settings) {
+  constexpr double kEventsOfLook = 2.6e6;
+  const std::optional<Reduction> reduction = reduction_for(settings, Likeness::kRough);
+  if (!reduction) {
     return std::nullopt;
   }
+  const bool is_still = is_steady(whole_plan(settings));
+  CompiledScenario scenario = reduced(reduction, [&] { return load(settings); });
+  RunKeys& keys = scenario.plan.keys.run;
+  keys.skip_quiet = keys.skip_quiet.value_or(true);
+  keys.replications = 1;
+  if (is_still) {  // a jump needs room
+    const double times = kEventsOfLook / events_of_run(scenario.plan);
+    keys.duration =
+        std::max(keys.duration,
+                 std::min<Duration>(
+                     Law::to_duration(times * static_cast<double>(keys.duration.count())), 1min));
+  }
+  RunResult result = completed(run(scenario, 0, {.ends_with_run = true}));
+  if (is_still) {
+    note_settling(settling_of(result));
+  }
+  return FirstLook{*reduction, std::move(result)};
+}
+
+void Trials::announce(Guess guess) {
+  if (note_answer(std::move(guess))) {
+    runner_.announce(guesses_.back());
+  }
+}
+
+bool Trials::note_answer(Guess guess) {
+  guess.events = effort_.events;
+  const auto says_the_same = [&guess](const Guess& last) {
+    return std::tie(last.settings, last.finding, last.has_run, last.is_confirmed) ==
+           std::tie(guess.settings, guess.finding, guess.has_run, guess.is_confirmed);
+  };
+  const bool is_news = guesses_.empty() || !says_the_same(guesses_.back());
+  if (is_news) {
+    guesses_.push_back(std::move(guess));
+  }
+  return is_news;
+}
+
+std::optional<Guess> Trials::best_so_far() const {
+  return stop_reason_.empty() || guesses_.empty() ? std::nullopt : std::optional(guesses_.back());
+}
+
+void Trials::expect(const std::string& work, double events) const {
+  constexpr double kLong = 5e6;
+  if (events > kLong) {
+    runner_.expect({work, events, earlier_events_ + effort_.events});
+  }
+}
+
+std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
+                                         const RunSize& size,
+                                         const std::string& subject) {
+  CompiledScenario scenario = load_whole(settings);
+  ScenarioPlan& plan = scenario.plan;
+  const Duration written = plan.keys.run.duration;
+  plan.claims.clear();
+  ++plan.keys.run.seed;
+  const bool has_later_phase = settling() && settling()->has_later_phase;
+  const bool is_stretch =
+      settling() && is_steady(plan) && (settling()->is_proven || !forecast_overloads(plan).empty());
+  if (is_stretch) {
+    shorten_to_stretch(plan, *settling());
+  } else if (!reduces(settings) && slice().empty()) {
+    lengthen(plan, size);
+  } else if (!fit_whole_run(plan, has_later_phase)) {
+    return std::nullopt;
+  }
+  const double events = events_of_run(plan) * plan.keys.run.replications;
   Steering steering = saves_events_ ? steering_for(plan) : Steering{.is_decided = is_overloaded};
+  // Running on begins anew, so it would hardly get beyond a costly stretch.
+  const bool may_run_on = further_events_ > 0 && (!is_stretch || 4 * events < kCheckEffort);
   steering.effort_to_run_on =
-      further_events_ == 0 ? 0 : std::max<std::uint64_t>(further_events_, kCheckEffort);
+      may_run_on ? std::max<std::uint64_t>(further_events_, kCheckEffort) : 0;
+  expect("Confirming " + subject, events);
   RunResult result = completed(run(scenario, further_events_, steering));
+  if (is_stretch && result.duration < written && outgrows(result) &&
+      judge_trial(result).verdict != Verdict::kMissed && settling()->is_proven) {
+    note_settling(settling_of(result));  // it has not jumped, so the next run is a long one
+    return confirm(settings, size, subject);
+  }
+  if (has_later_phase) {
+    withhold_unreached(result);
+  }
   keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
                                                        : result.notices);
   return result;
@@ -201,7 +325,9 @@ RunResult Trials::run(const CompiledScenario& scenario,
   if (!go_on()) {
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
-  RunResult result = runner_.run(scenario, effort, steering);
+  Steering own = steering;
+  own.exact_events = kVariantEffort;
+  RunResult result = runner_.run(scenario, effort, own);
   set_aside_limiters(full_limiters_, scenario.plan, result);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||

@@ -28,6 +28,11 @@ struct RunSize {
 
 [[nodiscard]] RunSize size_of(const RunResult& result);
 
+struct FirstLook {
+  Reduction reduction;
+  RunResult result;
+};
+
 /// Runs variants of one scenario and judges them. All variants draw the same random numbers, so
 /// they differ only by their settings.
 ///
@@ -77,7 +82,24 @@ class Trials : public Variants {
   /// first one does not decide.
   void save_events() { saves_events_ = true; }
 
-  void announce(const Guess& guess) const { runner_.announce(guess); }
+  /// A first look at a large variant, in one run of a small slice. It also finds how long the later
+  /// runs must be. Nothing if the variant is not large.
+  [[nodiscard]] std::optional<FirstLook> first_look(const std::vector<std::string>& settings);
+
+  /// Tells the caller an answer that is better than the last one.
+  void announce(Guess guess);
+
+  /// The same for an answer that `tell` has given the caller already. False if it is no news.
+  bool note_answer(Guess guess);
+
+  /// The announced answers, in their order.
+  [[nodiscard]] const std::vector<Guess>& guesses() const { return guesses_; }
+
+  /// The last of them if the search was stopped; else nothing.
+  [[nodiscard]] std::optional<Guess> best_so_far() const;
+
+  /// Tells the caller that the next work takes about so many events, if that is long.
+  void expect(const std::string& work, double events) const;
 
   void tell(const std::string& subject, Verdict verdict) const { runner_.tell(subject, verdict); }
 
@@ -91,14 +113,16 @@ class Trials : public Variants {
   [[nodiscard]] std::uint64_t further_events() const { return further_events_; }
 
   /// Tests an answer on the whole system with its faults, other random numbers, and up to ten times
-  /// the length. `size` is that of the variant. Nothing if the run would take too long.
+  /// the length. `size` is that of the variant, and `subject` its name. Nothing if the run would
+  /// take too long.
   [[nodiscard]] std::optional<RunResult> confirm(const std::vector<std::string>& settings,
-                                                 const RunSize& size);
+                                                 const RunSize& size,
+                                                 const std::string& subject);
 
   /// A copy for another thread, whose effort begins at zero.
   [[nodiscard]] Trials branch() const {
     Trials copy = *this;
-    copy.effort_ = {};
+    copy.earlier_events_ += std::exchange(copy.effort_, {}).events;
     return copy;
   }
 
@@ -145,6 +169,8 @@ class Trials : public Variants {
   std::map<std::string, double> failed_sizes_;
   double highest_load_ = 0;
   SearchEffort effort_;
+  std::uint64_t earlier_events_ = 0;  // of the trials that this is a branch of
+  std::vector<Guess> guesses_;
   std::string stop_reason_;
   Notices notices_;
 };

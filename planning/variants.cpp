@@ -36,7 +36,7 @@ std::string usual_objectives(const ScenarioPlan& plan) {
 }  // namespace
 
 Variants::Variants(LoadRequest request, Reader read, bool may_reduce)
-    : request_(std::move(request)), read_(std::move(read)) {
+    : request_(std::move(request)), read_(std::move(read)), may_reduce_(may_reduce) {
   request_.evaluates_ranges = true;
   const CompiledScenario scenario = read_(request_);
   if (!request_.slice.empty()) {
@@ -59,10 +59,27 @@ Variants::Variants(LoadRequest request, Reader read, bool may_reduce)
     own_objectives_ = false;
     default_objectives_ = usual_objectives(scenario.plan);
   }
-  if (may_reduce) {
-    reduction_ = reduction_for(scenario.plan, request_.slice.empty());
-  }
   moves_peaks_ = !peak_settings(scenario.plan, {.until = scenario.plan.keys.run.duration}).empty();
+}
+
+bool Variants::reduces(const std::vector<std::string>& settings) const {
+  return may_reduce_ && is_large(whole_plan(settings));
+}
+
+std::optional<Reduction> Variants::reduction_for(const std::vector<std::string>& settings,
+                                                 Likeness likeness) const {
+  if (!may_reduce_) {
+    return std::nullopt;
+  }
+  const ScenarioPlan plan = load_as_written(settings, request_.slice).plan;
+  if (!is_large(plan)) {
+    return std::nullopt;
+  }
+  const auto read = [&](std::int64_t parts) {
+    return load_as_written(settings, fmt::format("1/{}", parts)).plan;
+  };
+  return planning::reduction_for(plan,
+                                 request_.slice.empty() ? parts_for(plan, likeness, read) : 1);
 }
 
 std::string Variants::slice() const {
@@ -101,8 +118,11 @@ CompiledScenario Variants::load_with_peaks(const std::vector<std::string>& setti
   if (!peaks.empty()) {
     scenario = load_as_written(joined(settings, peaks), slice, experiment);
   }
-  const std::vector<std::string> sizes = settled_sizes(scenario.plan);
-  if (!sizes.empty() && slice.empty()) {
+  std::vector<std::string> sizes = settled_sizes(scenario.plan);
+  if (!slice.empty() && !scenario.plan.controls.empty()) {
+    sizes = settled_sizes(load_as_written(joined(settings, peaks), "", experiment).plan);
+  }
+  if (!sizes.empty()) {
     try {
       scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
     } catch (const ScenarioError& error) {  // another key may need the written size
@@ -128,12 +148,15 @@ CompiledScenario Variants::load_with_peaks(const std::vector<std::string>& setti
 }
 
 CompiledScenario Variants::load(const std::vector<std::string>& settings) const {
-  if (!reduction_) {
-    return load_with_peaks(settings, slice(), std::nullopt);
+  CompiledScenario scenario = load_with_peaks(
+      settings,
+      slice(),
+      reduction_ ? std::optional(PeakWindow{.until = reduction_->duration}) : std::nullopt);
+  if (settling_ && is_steady(scenario.plan)) {
+    shorten_to_stretch(scenario.plan, *settling_);
+  } else if (reduction_) {
+    reduction_->shorten(scenario.plan);
   }
-  CompiledScenario scenario =
-      load_with_peaks(settings, slice(), PeakWindow{.until = reduction_->duration});
-  reduction_->shorten(scenario.plan);
   return scenario;
 }
 

@@ -2,11 +2,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "planning/reduction.h"
+#include "planning/slice_choice.h"
 #include "sim/compile/load_request.h"
 
 namespace napkin::planning {
@@ -19,7 +22,8 @@ class Variants {
  public:
   using Reader = std::function<CompiledScenario(const LoadRequest&)>;
 
-  /// With `may_reduce`, the variants of a large system are smaller than it. Throws ScenarioError.
+  /// With `may_reduce`, the variants of a large system may be smaller than it. Throws
+  /// ScenarioError.
   Variants(LoadRequest request, Reader read, bool may_reduce);
 
   /// The scenario with further settings. Without objectives, it gets one for each operation: less
@@ -47,8 +51,28 @@ class Variants {
                                           Time since,
                                           Time until) const;
 
-  /// How the variants are smaller than the scenario; nothing if they are not.
-  [[nodiscard]] const std::optional<Reduction>& reduction() const { return reduction_; }
+  /// Smaller runs for the variant with these settings; nothing if its runs are cheap enough. The
+  /// slice is empty if none has this likeness.
+  [[nodiscard]] std::optional<Reduction> reduction_for(const std::vector<std::string>& settings,
+                                                       Likeness likeness) const;
+
+  /// Calls `job`, in which all variants have this reduction.
+  template <class Job>
+  auto reduced(std::optional<Reduction> reduction, const Job& job) {
+    const std::shared_ptr<void> restores(
+        nullptr, [this, before = std::exchange(reduction_, std::move(reduction))](void*) {
+          reduction_ = before;
+        });
+    return job();
+  }
+
+  /// From now on, steady variants are only as long as a warm-up and a stretch.
+  void note_settling(const Settling& times) { settling_ = times; }
+
+  [[nodiscard]] const std::optional<Settling>& settling() const { return settling_; }
+
+  /// True if the variant with these settings is large, and may be reduced.
+  [[nodiscard]] bool reduces(const std::vector<std::string>& settings) const;
 
   /// "1/4" if the variants are slices; else empty.
   [[nodiscard]] std::string slice() const;
@@ -81,7 +105,9 @@ class Variants {
 
   LoadRequest request_;
   Reader read_;
+  bool may_reduce_;
   std::optional<Reduction> reduction_;
+  std::optional<Settling> settling_;
   std::vector<ValueRange> ranges_;
   std::string default_objectives_;  ///< a setting; empty if the scenario has its own
   Duration written_duration_{0};

@@ -91,7 +91,9 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
                         with_prefix(two_digits(limit.times_the_load)));
     if (is_behind_a_cache(result, limit.component) && resource != nullptr) {
       constexpr double kLinear = 1.005;
-      text += limit.times_the_load * std::max(resource->demand, resource->utilisation) < kLinear
+      text += limit.times_the_load *
+                          std::max(resource->lasting().demand, resource->lasting().utilisation) <
+                      kLinear
                   ? ", if its cache misses grow with the load"
                   : ", since its cache then lets a smaller share through";
     }
@@ -201,7 +203,7 @@ std::string resource_text(const RunResult& result,
     const auto* const own = instance == nullptr
                                 ? nullptr
                                 : find_in(instance->resources, resource, &ResourceResult::name);
-    if (own != nullptr && own->spans_instances) {
+    if (own != nullptr && (own->spans_instances || (own->pool && instance->label.empty()))) {
       owner = component.name;
     }
   }

@@ -122,7 +122,7 @@ class PathWriter {
     bool is_overloaded = false;
     for (const ComponentResult* const copy : copies) {
       if (const std::optional<BusiestInstance> busiest = busiest_instance(*copy)) {
-        load = std::max(load.value_or(0), busiest->resource->utilisation);
+        load = std::max(load.value_or(0), busiest->resource->lasting().utilisation);
       }
       is_overloaded =
           is_overloaded || find_in(result_.overloads, copy->name, &Overload::component) != nullptr;

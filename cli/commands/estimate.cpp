@@ -14,6 +14,7 @@
 #include "cli/warnings.h"
 #include "reports/planning/estimate_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/scenario/input_basis.h"
 #include "teaching/judge/real_estimate.h"
@@ -91,6 +92,24 @@ int estimate_by_judge(const EstimateArguments& arguments,
   return kMet;
 }
 
+/// The figures of the whole system, beside those of a slice.
+planning::EstimateSection whole_system_section(ScenarioArguments arguments,
+                                               const ScenarioPlan& slice,
+                                               const PriceBook& prices) {
+  arguments.slice.clear();
+  const planning::Bill bill =
+      planning::monthly_bill(load_as(arguments, questions::as_first_round()), prices);
+  planning::EstimateSection section{"The whole system", {}, {}, false};
+  if (!bill.lines.empty()) {
+    planning::EstimateLine& total = section.lines.emplace_back(bill.lines.back());
+    total.subject = "whole system";
+  }
+  if (const auto* const about = find_in(slice.warnings, NoticeCode::kSlice, &Diagnostic::code)) {
+    section.notes.push_back(about->message + ".");
+  }
+  return section;
+}
+
 int estimate(const EstimateArguments& arguments) {
   std::shared_ptr<const questions::Question> question;
   const LoadedScenario scenario = load_as(
@@ -118,7 +137,9 @@ int estimate(const EstimateArguments& arguments) {
     }
     status = trouble_status_of(result);
   }
-
+  if (!arguments.scenario.slice.empty()) {
+    sections.push_back(whole_system_section(arguments.scenario, scenario.plan, prices));
+  }
   print_estimate(arguments, sections, bill);
   return status;
 }

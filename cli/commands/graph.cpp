@@ -229,7 +229,7 @@ int graph(const GraphArguments& arguments) {
     prepare_result_folder(folder, arguments.folder.force);
   }
   const Topology topology = topology_of(Traffic(plan));
-  planning::Trials variants = trials_of(arguments.scenario, {.quiet = true}, false);
+  planning::Trials variants = trials_of(arguments.scenario, {.quiet = true});
   planning::FaultTrials outages(variants, {}, planning::FaultTrials::Depth::kServiceOnly);
   const std::vector<ComponentTrial> trials = find_single_points(plan, topology, outages, variants);
   if (Interrupt::signal() != 0) {

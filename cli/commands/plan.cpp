@@ -30,6 +30,7 @@
 #include "reports/planning/survival_findings.h"
 #include "reports/planning/whole_plan_findings.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/terminal_text.h"
 #include "sim/spec/evidence_keys.h"
@@ -82,6 +83,10 @@ int print_answer(const PlanArguments& arguments,
   const int status = is_stopped ? int{kStopped} : status_of(verdict);
   reports::Json document =
       arguments.output.json ? reports::json_of(report) : reports::Json::Object();
+  document.set("so_far", collected(trials.guesses(), [](const planning::Guess& one) {
+                 return reports::guess_json(one);
+               }));
+  document.set("events", trials.effort().events);
   if (!open.fixed_hit_ratios.empty()) {
     answer.say_first(open.fixed_hit_ratios + ".");
     document.set("fixed_hit_ratios", evidence_keys(trials.whole_plan()).fixed_hit_ratios);
@@ -124,15 +129,13 @@ planning::Conditions conditions_of(const PlanArguments& arguments) {
 }
 
 planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& prices = {}) {
-  // An instance is a larger share of a slice, so failures need the whole system.
-  const bool may_reduce = !arguments.max.empty() && arguments.survive.empty();
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
   show_verdicts(runner, arguments.how.quiet);
   show_guesses(runner, prices.currency(), arguments.how.quiet);
   planning::Trials trials({request_of(arguments.scenario),
                            std::move(runner),
                            static_cast<std::uint64_t>(arguments.how.effort),
-                           may_reduce});
+                           true});
   if (!Crew::is_helping()) {
     print_warnings(trials.load({}).plan);
   }
@@ -241,8 +244,11 @@ std::string repeating_command(const PlanArguments& arguments) {
 int plan_whole(const PlanArguments& arguments) {
   const PriceBook prices = read_prices(arguments.prices);
   planning::Trials trials = plan_trials(arguments, prices);
-  const bool is_document =
-      arguments.output.json || !arguments.output.page.empty() || !arguments.output.markdown.empty();
+  using Unasked = planning::UnaskedAvailability;
+  const PlanOutput& output = arguments.output;
+  const Unasked unasked = output.json                                      ? Unasked::kAlways
+                          : output.page.empty() && output.markdown.empty() ? Unasked::kNever
+                                                                           : Unasked::kIfCheap;
   const planning::WholePlan plan = planning::make_whole_plan(
       trials,
       prices,
@@ -251,7 +257,7 @@ int plan_whole(const PlanArguments& arguments) {
           std::fputs(("plan: " + printable(work) + "\n").c_str(), stderr);
         }
       },
-      is_document);
+      unasked);
   const std::chrono::year_month_day today(
       std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
   return print_answer(arguments,

@@ -1,6 +1,8 @@
 #include "cli/commands/plan_output.h"
 
+#include <algorithm>
 #include <cstdio>
+#include <ctime>
 
 #include <fmt/format.h>
 
@@ -46,12 +48,30 @@ void show_verdicts(planning::Runner& runner, bool is_quiet) {
 }
 
 void show_guesses(planning::Runner& runner, const Currency& currency, bool is_quiet) {
-  if (!is_quiet) {
-    runner.announce = [currency](const planning::Guess& guess) {
-      std::fputs((wrap(printable(reports::guess_text(guess, currency)), 80) + "\n").c_str(),
-                 stderr);
-    };
-  }
+  const auto print = [is_quiet](const std::string& line) {
+    if (!is_quiet) {
+      if (can_show_progress()) {
+        erase_progress();
+      }
+      std::fputs((wrap(printable(line), 80) + "\n").c_str(), stderr);
+    }
+  };
+  runner.announce = [currency, print](const planning::Guess& guess) {
+    Interrupt::keep_results();
+    print(reports::guess_text(guess, currency));
+  };
+  runner.expect = [print](const planning::Wait& wait) {
+    // The data of a large system does not fit the cache of the processor, as that of a slice does.
+    constexpr double kSlower = 1.3;
+    const double used = static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+    const double seconds = kSlower * used * wait.events /
+                           static_cast<double>(std::max<std::uint64_t>(wait.events_so_far, 1));
+    if (wait.events_so_far > 0) {
+      print(fmt::format("{} takes about {}.",
+                        wait.work,
+                        reports::rough_time(std::max(std::round(seconds), 2.0))));
+    }
+  };
 }
 
 }  // namespace napkin::cli

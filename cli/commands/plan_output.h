@@ -34,7 +34,8 @@ void print_plan(const PlanOutput& output,
 /// while.
 void show_verdicts(planning::Runner& runner, bool is_quiet);
 
-/// Prints the proposal of arithmetic, and each confirmed answer, on the standard error.
+/// Prints the answer of arithmetic, each better one, and the time of each long test, on the
+/// standard error.
 void show_guesses(planning::Runner& runner, const Currency& currency, bool is_quiet);
 
 }  // namespace napkin::cli

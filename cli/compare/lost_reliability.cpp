@@ -28,7 +28,7 @@ class FaultedVersion {
       : threads_(threads_of(how)),
         trials_([&] {
           how.effort = planning::kVariantEffort;
-          return trials_of(scenario, how, false);
+          return trials_of(scenario, how);
         }()),
         plan_(trials_.written({}).plan),
         topology_(topology_of(Traffic(plan_))) {}

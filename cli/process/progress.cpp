@@ -54,9 +54,11 @@ void Progress::show(double simulated_seconds, std::int64_t runs) {
     return;
   }
   const double left_seconds = share > 0 ? elapsed_seconds * (1 - share) / share : 0;
-  const std::string times = fmt::format(
-      "{:.1f} s simulated, {:.0f} s left at this load", simulated_seconds, left_seconds);
-  const std::string facts = fmt::format("{:3.0f}%  {}", 100 * share, times);
+  const std::string times =
+      fmt::format("{:.1f} s simulated{}",
+                  simulated_seconds,
+                  has_end_ ? fmt::format(", {:.0f} s left at this load", left_seconds) : "");
+  const std::string facts = has_end_ ? fmt::format("{:3.0f}%  {}", 100 * share, times) : times;
   if (is_terminal_) {
     due_ = now + kFrame;
     on_screen_ = true;

@@ -23,6 +23,9 @@ class Progress {
   /// Prints this advice once, as soon as the run is likely to take more than a minute.
   void advise_if_slow(std::string advice) { advice_ = std::move(advice); }
 
+  /// For a run that decides its length on the way. Only its simulated time is shown.
+  void forget_end() { has_end_ = false; }
+
   /// Shows how much of `runs` times the total duration has been simulated.
   void show(double simulated_seconds, std::int64_t runs = 1);
   void finish();
@@ -38,6 +41,7 @@ class Progress {
   bool is_wanted_;
   bool is_terminal_;
   bool on_screen_ = false;
+  bool has_end_ = true;
   double running_since_ = 0;  // the seconds in which the system was built
   Clock::time_point started_ = Clock::now();
   Clock::time_point due_;

@@ -33,6 +33,8 @@ class SupervisedRun {
   /// See Progress::advise_if_slow. Call it before the run.
   void advise_if_slow(std::string advice) { line_.advise_if_slow(std::move(advice)); }
 
+  void forget_end() { line_.forget_end(); }
+
   /// The cost of the run so far.
   [[nodiscard]] MachineUse use();
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "planning/capacity/load_trials.h"
 #include "planning/changing_load.h"
 #include "planning/faults/recovery.h"
 #include "sim/base/ranges.h"
@@ -21,96 +22,6 @@
 namespace napkin::planning {
 
 namespace {
-
-/// A load test accepts a part that is nearly full; a plan does not.
-enum class Standard : std::uint8_t {
-  kSustained,
-  kShortRuns,  ///< the same, in runs that may be too short for a slow backlog or a cache
-  kLoadTest,
-};
-
-CapacityTrial run_trial(Trials& trials,
-                        CompiledScenario& scenario,
-                        double load,
-                        Standard standard) {
-  constexpr double kIdle = 0.4;
-  const bool is_short = standard == Standard::kShortRuns && shorten_to_requests(scenario.plan);
-  const RunResult result = trials.run(scenario);
-  CapacityTrial trial{
-      standard != Standard::kLoadTest ? judge_trial(result) : judge_load_test(result),
-      shortfall_of(result),
-      part_limits(result, scenario.plan, load),
-      result.bottleneck,
-      size_of(result),
-      load_point(load, result),
-      is_short};
-  for (const PartLimit& limit : trial.limits) {
-    const double full_at = load / std::max(limit.busy, limit.forecast);
-    double& lowest = trial.judged.full_at;
-    lowest = lowest == 0 ? full_at : std::min(lowest, full_at);
-  }
-  const double level = result.bottleneck ? result.bottleneck->level : 0;
-  trial.judged.is_idle = standard != Standard::kLoadTest && result.overloads.empty() &&
-                         level < kIdle &&
-                         (trial.judged.full_at == 0 || load < kIdle * trial.judged.full_at);
-  return trial;
-}
-
-/// A variant that does not survive a failure is not sustained.
-void add_failures_to(CapacityTrial& trial,
-                     SurvivalTest& survival,
-                     const std::vector<std::string>& settings) {
-  const Sustained after =
-      survival.after_failures({trial.judged.verdict, trial.shortfall}, settings);
-  trial.judged.holds = after.verdict == Verdict::kMet;
-  trial.judged.verdict = after.verdict;
-  trial.judged.is_idle = false;
-  trial.shortfall = after.shortfall;
-  if (after.level > 0) {
-    trial.judged.full_at = std::min(trial.judged.full_at, trial.point.load / after.level);
-  }
-}
-
-/// Searches from the load `start` on, and keeps `answer` current. `settings` apply to all runs.
-void search_capacity(Trials& trials,
-                     CapacityAnswer& answer,
-                     double start,
-                     const std::vector<std::string>& settings,
-                     const std::string& survive,
-                     Standard standard = Standard::kSustained) {
-  SurvivalTest survival(trials, survive);
-  const LoadParameter& parameter = answer.parameter;
-  const auto run = [&](double load) -> LoadTrial {
-    std::optional<CompiledScenario> scenario;
-    try {
-      scenario = trials.load(joined(settings, parameter.settings(load)));
-    } catch (const ScenarioError&) {
-      if (load == start) {
-        throw;
-      }
-      return {.is_valid = false};  // beyond the bounds of a key
-    }
-    CapacityTrial trial = run_trial(trials, *scenario, load, standard);
-    if (!survive.empty()) {
-      add_failures_to(trial, survival, joined(settings, parameter.settings(load)));
-    }
-    trials.tell("at " + answer.text(load), trial.judged.verdict);
-    return answer.trials.emplace(load, std::move(trial)).first->second.judged;
-  };
-  LoadSearch::Options options{.start = start,
-                              .round = [&](double load) { return parameter.round(load); }};
-  if (standard != Standard::kLoadTest) {
-    options.precision_above = 0.06;
-    options.aim = kBusyMost - 0.015;
-  }
-  LoadSearch search(run, options);
-  try {
-    answer.capacity = search.find();
-  } catch (const SearchStopped&) {
-    answer.capacity = search.found();
-    throw;
-  }
-}
 
 /// The load that the user asks for: that of `--for`, else that of the scenario.
 double wanted_load(const LoadParameter& parameter,
@@ -142,23 +53,62 @@ double overload_at(const Trials& trials, const LoadParameter& parameter, double 
   return highest;
 }
 
-/// The load of the first trial. A hopeless load has the most costly run, and tells nothing that the
-/// arithmetic does not. So the search starts just above the load that fills the busiest part.
-double first_load(const Trials& trials, const LoadParameter& parameter, double wanted) {
-  constexpr double kHopeless = 2;
-  constexpr double kFirst = 1.1;
-  const double overload = overload_at(trials, parameter, wanted);
-  if (overload < kHopeless) {
-    return wanted;
+/// The load of the first trial. An overload has the most costly run, and tells nothing that the
+/// arithmetic does not. So the search then starts just below the load that fills the busiest part.
+/// A lower load costs little, and its trial leads to the same place.
+double first_load(const CapacityReport& report) {
+  constexpr double kFirst = kBusyMost - 0.015;
+  const std::optional<FullLoad>& full = report.arithmetic;
+  return full && report.wanted > full->load ? report.answer.parameter.at_least(kFirst * full->load)
+                                            : report.wanted;
+}
+
+void announce_arithmetic(Trials& trials, CapacityReport& report) {
+  const LoadParameter& parameter = report.answer.parameter;
+  const SurvivalTest survival(trials, report.conditions.survive);
+  std::optional<FullLoad>& full = report.arithmetic = full_load(trials, parameter);
+  if (!full) {
+    return;
   }
-  const double first = parameter.at_least(wanted * kFirst / overload);
-  try {
-    // The work may not be in proportion to the parameter.
-    const double left = overload_at(trials, parameter, first);
-    return left >= 1 && left < kHopeless ? first : wanted;
-  } catch (const ScenarioError&) {
-    return wanted;  // beyond the bounds of a key
+  const double healthy = parameter.at_least(full->load);
+  const ScenarioPlan plan = trials.whole_plan(parameter.settings(healthy));
+  const auto left =
+      report.conditions.survive.empty() ? std::nullopt : survival.busiest_forecast(plan);
+  const bool is_of_loss = left && healthy / left->load < 0.99 * full->load;
+  full = is_of_loss ? FullLoad{left->name(), healthy / left->load} : full;
+  trials.announce({.finding = fmt::format("{}{} is full at {}",
+                                          is_of_loss ? "after the worst loss, " : "",
+                                          full->resource,
+                                          parameter.text(parameter.round(full->load)))});
+}
+
+/// Gives a large system its first look, at a load at which the calendar may jump, and its slice.
+void prepare_large_system(Trials& trials, CapacityReport& report) {
+  constexpr double kCalm = 0.8;
+  const LoadParameter& parameter = report.answer.parameter;
+  const double full = report.arithmetic ? report.arithmetic->load : report.wanted;
+  const std::vector<std::string> at_full = parameter.settings(parameter.at_least(full));
+  report.reduction = trials.reduction_for(at_full, Likeness::kBottleneck);
+  const double calm = parameter.at_least(report.arithmetic ? kCalm * full : full);
+  if (const auto look =
+          report.reduction ? trials.first_look(parameter.settings(calm)) : std::nullopt) {
+    trials.announce(
+        {.has_run = true,
+         .finding = fmt::format("{}the objectives {} at {}",
+                                report.conditions.survive.empty() ? "" : "without a failure, ",
+                                judge_trial(look->result).holds ? "hold" : "are missed",
+                                parameter.text(calm)),
+         .runs = runs_of(look->reduction)});
   }
+  report.slice = trials.reduced(report.reduction, [&trials] { return trials.slice(); });
+}
+
+/// An instance is a larger share of a slice, so only the whole system gets the failures.
+SearchWay way_of(const CapacityReport& report) {
+  return {.survive = report.slice.empty() ? report.conditions.survive : "",
+          .standard = report.reduction ? Standard::kSustained : Standard::kShortRuns,
+          .reduction = report.reduction,
+          .announces = report.slice.empty() || report.conditions.survive.empty()};
 }
 
 UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
@@ -168,44 +118,83 @@ UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
   // Short runs remain in the answer only if whole ones have borne them out.
   const bool is_short =
       std::ranges::any_of(answer.trials, [](const auto& one) { return one.second.is_short; });
-  const Standard standard = is_short ? Standard::kShortRuns : Standard::kSustained;
+  const SearchWay way{report.conditions.survive,
+                      is_short ? Standard::kShortRuns : Standard::kSustained,
+                      report.reduction};
   return vary_ranges(trials.ranges(), middle, noise, [&](const std::vector<std::string>& settings) {
     CapacityAnswer other{answer.parameter, {}, {}};
-    search_capacity(trials, other, middle, settings, report.conditions.survive, standard);
+    search_capacity(trials, other, middle, settings, way);
     return other.capacity.load.value_or(0);
   });
+}
+
+/// Announces what the runs of the whole system have shown, once one of them has not passed.
+void announce_confirmations(Trials& trials, const CapacityReport& report) {
+  Capacity shown;
+  for (const Confirmation& one : report.confirmations) {
+    std::optional<double>& end = one.verdict == Verdict::kMet ? shown.lowest : shown.highest;
+    end = one.load;  // each run lies between the earlier ones
+  }
+  if (shown.highest) {
+    const CapacityAnswer& answer = report.answer;
+    trials.announce(
+        {.has_run = true,
+         .finding =
+             shown.lowest
+                 ? fmt::format("the objectives hold at {}, but not for certain at {}",
+                               answer.text(*shown.lowest),
+                               answer.text(*shown.highest))
+                 : "the objectives do not certainly hold even at " + answer.text(*shown.highest),
+         .runs = "runs of the whole system"});
+  }
 }
 
 /// Lowers the load until a longer run of the whole system meets the objectives.
 void confirm(Trials& trials, CapacityReport& report) {
   const CapacityAnswer& answer = report.answer;
-  const double start = *answer.capacity.lowest;
-  const bool is_costly = trials.reduction().has_value();
-  const Descent descent{.start = start,
-                        .step = 0.03,
-                        .precision = is_costly ? 0.15 : 0.05,
-                        .tries = is_costly ? 5 : 9,
-                        .round = [&](double load) { return answer.parameter.round(load); }};
+  const bool lacks_failures = way_of(report).survive != report.conditions.survive;
+  const RunSize size = answer.trials.at(*answer.capacity.lowest).size;
+  const double start =
+      lacks_failures && report.arithmetic
+          ? std::min(*answer.capacity.lowest,
+                     answer.parameter.round((kBusyMost - 0.02) * report.arithmetic->load))
+          : *answer.capacity.lowest;
+  const bool is_costly = report.reduction.has_value();
+  const Descent descent{
+      .start = start,
+      .step = 0.03,
+      .precision = is_costly && !trials.settling().value_or(Settling{.is_proven = false}).is_proven
+                       ? 0.15
+                       : 0.05,
+      .tries = is_costly ? 5 : 9,
+      .round = [&](double load) { return answer.parameter.round(load); }};
   SurvivalTest survival(trials, report.conditions.survive);
   const auto passes = [&](double load) {
-    const std::optional<RunResult> result =
-        trials.confirm(answer.parameter.settings(load), answer.trials.at(start).size);
+    const std::vector<std::string> settings = answer.parameter.settings(load);
+    const std::optional<RunResult> result = trials.confirm(settings, size, answer.text(load));
     if (result) {
       const Sustained sustained = survival.after_failures(
-          sustained_in(*result),
-          joined(answer.parameter.settings(load), {fmt::format("run.seed={}", result->seed)}));
+          sustained_in(*result), joined(settings, {fmt::format("run.seed={}", result->seed)}));
       report.confirmations.push_back(
-          {load, result->duration, sustained.verdict, sustained.shortfall, result->replications});
+          {load,
+           result->duration,
+           sustained.verdict,
+           sustained.shortfall,
+           result->replications,
+           part_limits(*result, trials.load_whole(settings).plan, load)});
       if (sustained.verdict == Verdict::kMet) {
         report.burst = burst_for(trials.whole_plan(), *result);
       }
+      announce_confirmations(trials, report);
     }
     return result && report.confirmations.back().verdict == Verdict::kMet;
   };
   report.confirmed = descent.find(passes);
   // Requests may wait longer in a slice, so only the whole system shows that a load is too high.
   if (report.slice.empty() || report.confirmed != start || !answer.capacity.highest ||
-      (is_costly && report.wanted <= start)) {
+      lacks_failures || (is_costly && report.wanted <= start) ||
+      trial_by_arithmetic(trials.whole_plan(answer.parameter.settings(*answer.capacity.highest)),
+                          *answer.capacity.highest)) {
     return;
   }
   double load = *answer.capacity.highest;
@@ -250,92 +239,46 @@ Recovery find_recovery(Trials& trials,
     if (collapse) {
       recovery.shortfall = recovery.too_high ? recovery.shortfall : *collapse;
       recovery.too_high = load;
+    } else {
+      recovery.load = load;
+    }
+    if (recovery.too_high) {
+      trials.announce(
+          {.has_run = true,
+           .finding = fmt::format(
+               "the objectives hold at {}, but the system recovers from a burst only {}",
+               parameter.text(holding),
+               recovery.load ? "at about " + parameter.text(*recovery.load)
+                             : "below " + parameter.text(*recovery.too_high)),
+           .runs = "runs with a burst"});
     }
     return !collapse;
   });
   return recovery;
 }
 
+/// Adds the parts, the steady state and the empty caches at the load of the answer.
+void describe_chosen_load(const Trials& trials, CapacityReport& report) {
+  const std::optional<double> most = report.load();
+  const Confirmation* const run = report.confirmation();
+  report.limits = most && run != nullptr ? run->limits : report.answer.limits();
+  if (!most) {
+    return;
+  }
+  for (PartLimit& limit : report.limits) {
+    limit.scale(*most / run->load);  // a burst may have lowered the answer
+  }
+  const LoadParameter& load = report.answer.parameter;
+  const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
+  report.settled = settled_settings(plan);
+  // Arithmetic scales all users together, so the parameter must do the same.
+  const double usual = requests_of_users(trials.whole_plan()) / load.value();
+  if (std::abs(requests_of_users(plan) / *most - usual) < 0.05 * usual) {
+    report.empty_caches = empty_cache_limits(plan, *most);
+  }
+}
+
 }  // namespace
-
-std::optional<double> CapacityAnswer::advised_load() const {
-  if (limits().empty() || limits().front().busy <= kAdvisedUse) {
-    return std::nullopt;
-  }
-  double calm_load = 0;
-  double calm_use = 0;
-  for (const auto& [load, trial] : trials) {
-    const PartLimit* const part = find_in(trial.limits, limits().front().name(), &PartLimit::name);
-    if (part != nullptr && part->busy > kAdvisedUse) {
-      return parameter.round(calm_load + (load - calm_load) * (kAdvisedUse - calm_use) /
-                                             (part->busy - calm_use));
-    }
-    if (part != nullptr) {
-      calm_load = load;
-      calm_use = part->busy;
-    }
-  }
-  return std::nullopt;
-}
-
-const std::vector<PartLimit>& CapacityAnswer::limits() const {
-  static const std::vector<PartLimit> kNone;
-  const auto at = trials.find(capacity.lowest.value_or(capacity.load.value_or(parameter.value())));
-  return trials.empty() ? kNone : (at == trials.end() ? trials.begin() : at)->second.limits;
-}
-
-const std::pair<const double, CapacityTrial>* CapacityAnswer::first_missed() const {
-  const auto next = trials.upper_bound(capacity.load.value_or(0));
-  return next == trials.end() ? nullptr : &*next;
-}
-
-std::optional<double> CapacityReport::load() const {
-  return !stop_reason.empty() ? std::nullopt : recovery ? recovery->load : confirmed;
-}
-
-std::optional<double> CapacityReport::too_high() const {
-  if (recovery && recovery->too_high) {
-    return recovery->too_high;
-  }
-  std::optional<double> lowest = answer.capacity.highest;
-  if (lowest && find_in(confirmations, *lowest, &Confirmation::load) != nullptr) {
-    lowest.reset();  // the whole system has judged this load
-  }
-  for (const Confirmation& one : confirmations) {
-    if (one.verdict == Verdict::kMissed) {
-      lowest = std::min(lowest.value_or(one.load), one.load);
-    }
-  }
-  return lowest;
-}
-
-std::optional<double> CapacityReport::least_load() const {
-  const auto met = std::ranges::find(
-      answer.trials, Verdict::kMet, [](const auto& one) { return one.second.judged.verdict; });
-  return answer.capacity.lowest && met->first > wanted ? std::optional(met->first) : std::nullopt;
-}
-
-const Confirmation* CapacityReport::confirmation() const {
-  return confirmed               ? find_in(confirmations, *confirmed, &Confirmation::load)
-         : confirmations.empty() ? nullptr
-                                 : &confirmations.back();
-}
-
-Verdict CapacityReport::verdict() const {
-  if (!stop_reason.empty()) {
-    return Verdict::kInconclusive;
-  }
-  if (least_load()) {
-    return answer.trials.at(wanted).judged.verdict;
-  }
-  const std::optional<double> highest =
-      uncertain && !(recovery && recovery->too_high) ? uncertain->highest : too_high();
-  if (highest && wanted >= *highest) {
-    return Verdict::kMissed;
-  }
-  const double lowest = std::min(load().value_or(0), uncertain ? uncertain->lowest : wanted);
-  return wanted <= lowest ? Verdict::kMet : Verdict::kInconclusive;
-}
 
 LoadParameter find_parameter(const Trials& trials, const std::string& name) {
   Diagnostics diagnostics;
@@ -352,10 +295,6 @@ LoadParameter find_parameter(const Trials& trials, const std::string& name) {
   }
 }
 
-LoadPoint load_point(double load, const RunResult& result) {
-  return {load, result.expectations, sweep_row(0, {}, result)};
-}
-
 CapacityReport find_capacity(Trials& trials,
                              const std::string& parameter,
                              const std::string& target,
@@ -366,42 +305,36 @@ CapacityReport find_capacity(Trials& trials,
       .answer = {load, {}, {}},
       .wanted = conditions.reserve > 0 ? load.at_least(wanted * (1 + conditions.reserve)) : wanted,
       .conditions = conditions,
-      .reduction = trials.reduction(),
-      .slice = trials.slice(),
       .moves_peaks = trials.moves_peaks(),
       .has_own_objectives = trials.has_own_objectives()};
+  announce_arithmetic(trials, report);
   trials.until_stopped([&] {
-    const double first = first_load(trials, load, report.wanted);
-    search_capacity(trials,
-                    report.answer,
-                    first,
-                    {},
-                    conditions.survive,
-                    report.reduction ? Standard::kSustained : Standard::kShortRuns);
+    prepare_large_system(trials, report);
+    SearchWay way = way_of(report);
+    search_capacity(trials, report.answer, first_load(report), {}, way);
     if (!bears_out_upper_end(trials, report.answer)) {
       report.answer.trials.clear();
-      search_capacity(trials, report.answer, first, {}, conditions.survive);
+      way.standard = Standard::kSustained;
+      search_capacity(trials, report.answer, first_load(report), {}, way);
     }
     if (report.answer.capacity.lowest) {
       confirm(trials, report);
     }
     if (report.burst && report.confirmed) {
+      trials.announce(
+          {.has_run = true,
+           .finding = fmt::format("the objectives hold at {}, but a burst is not tested yet",
+                                  load.text(*report.confirmed)),
+           .runs = "a run of the whole system"});
       report.recovery = find_recovery(trials, load, *report.confirmed, *report.burst);
     }
     if (report.answer.capacity.load && !trials.ranges().empty()) {
       report.uncertain = vary_capacity(trials, report);
     }
   });
-  if (const std::optional<double> most = report.load()) {
-    const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
-    report.settled = settled_settings(plan);
-    // Arithmetic scales all users together, so the parameter must do the same.
-    const double usual = requests_of_users(trials.whole_plan()) / load.value();
-    if (std::abs(requests_of_users(plan) / *most - usual) < 0.05 * usual) {
-      report.empty_caches = empty_cache_limits(plan, *most);
-    }
-  }
   report.stop_reason = trials.stop_reason();
+  report.best_so_far = trials.best_so_far();
+  describe_chosen_load(trials, report);
   report.effort = trials.effort();
   return report;
 }
@@ -410,7 +343,8 @@ Capacity load_test_capacity(Trials& trials, const std::string& parameter) {
   trials.keep_written_caches();
   CapacityAnswer answer{find_parameter(trials, parameter), {}, {}};
   trials.until_stopped([&] {
-    search_capacity(trials, answer, answer.parameter.value(), {}, "", Standard::kLoadTest);
+    search_capacity(
+        trials, answer, answer.parameter.value(), {}, {.standard = Standard::kLoadTest});
   });
   return answer.capacity;
 }

@@ -10,6 +10,7 @@
 #include "planning/capacity/part_limits.h"
 #include "planning/faults/conditions.h"
 #include "planning/faults/recovery.h"
+#include "planning/first_answers.h"
 #include "planning/judgement.h"
 #include "planning/load_search.h"
 #include "planning/range_effects.h"
@@ -52,10 +53,6 @@ struct CapacityAnswer {
   /// The lowest load that is too high, with its run; null if there is none.
   [[nodiscard]] const std::pair<const double, CapacityTrial>* first_missed() const;
 
-  /// The load at which the bottleneck has the advised use, if the answer leaves it busier. It lies
-  /// between the nearest runs, because the use behind a cache is not proportional to the load.
-  [[nodiscard]] std::optional<double> advised_load() const;
-
   /// "1.18k/s".
   [[nodiscard]] std::string text(double load) const { return parameter.text(load); }
 };
@@ -67,6 +64,7 @@ struct Confirmation {
   Verdict verdict = Verdict::kInconclusive;
   Shortfall shortfall{};
   std::uint32_t replications = 1;
+  std::vector<PartLimit> limits{};
 };
 
 /// The largest load at which a system with retries or a queue recovers from a burst.
@@ -96,6 +94,9 @@ struct CapacityReport {
   SearchEffort effort{};
   std::vector<std::string> settled{};  ///< the overrides for the steady state at `load()`
   std::vector<EmptyCacheLimit> empty_caches{};
+  std::vector<PartLimit> limits{};  ///< the components at `load()`, or as near as a run came
+  std::optional<FullLoad> arithmetic{};
+  std::optional<Guess> best_so_far{};  ///< of a search that was stopped
 
   /// The answer: the confirmed load, or the load at which the system recovers if that is lower.
   [[nodiscard]] std::optional<double> load() const;
@@ -105,6 +106,9 @@ struct CapacityReport {
 
   /// The lowest load that is met, if the wanted load is lower and is not met.
   [[nodiscard]] std::optional<double> least_load() const;
+
+  /// The load at which the bottleneck has the advised use, if the answer leaves it busier.
+  [[nodiscard]] std::optional<double> advised_load() const;
 
   /// The run that confirms the answer, else the last one that tried; null if there was none.
   [[nodiscard]] const Confirmation* confirmation() const;

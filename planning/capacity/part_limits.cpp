@@ -142,6 +142,15 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
   return limits;
 }
 
+void PartLimit::scale(double times) {
+  busy *= times;
+  forecast *= times;
+  if (arithmetic) {
+    arithmetic->requests_per_second *= times;
+    arithmetic->work_seconds_per_second *= times;
+  }
+}
+
 std::string PartLimit::name() const {
   return resource == "cores" ? component : component + " (" + resource + ")";
 }

@@ -30,6 +30,9 @@ struct PartLimit {
 
   /// "rows"; "rows (disk)" if the cores are not the limit.
   [[nodiscard]] std::string name() const;
+
+  /// Changes the figures to those at a multiple of the load.
+  void scale(double times);
 };
 
 /// The components by utilisation, the busiest first. `load` is the load of the run.

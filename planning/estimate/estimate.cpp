@@ -59,7 +59,7 @@ void add_simulated(const RunResult& result, std::vector<EstimateSection>& sectio
       add(cache.name, 1 - cache.miss_share, "ratio");
     }
     if (const auto busiest = busiest_hardware(component)) {
-      add(component.name, busiest->resource->utilisation, "ratio", true);
+      add(component.name, busiest->resource->lasting().utilisation, "ratio", true);
     }
   }
 }

@@ -4,12 +4,16 @@
 #include <cstdint>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "planning/changing_load.h"
 #include "planning/faults/failure_cases.h"
 #include "planning/faults/fault_trials.h"
 #include "planning/faults/trial_window.h"
+#include "planning/first_answers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/survivors.h"
 #include "sim/model/system_model.h"
 
 namespace napkin::planning {
@@ -24,13 +28,11 @@ std::int64_t most_killed(const ScenarioPlan& plan,
   const std::int64_t zones = plan.regions[part.region].keys.zones;
   std::int64_t most = 0;
   for (const FailureCase& failure : cases) {
-    const auto killed = std::ranges::count_if(failure.addresses, [&part](const std::string& one) {
-      return one.starts_with(part.name + "[");
-    });
     // The question `zone` has a case for each zone, so one of them kills the fullest zone.
-    const bool is_zone = failure.group == "zone" && zones > 1 && part.spread.empty();
-    most =
-        std::max<std::int64_t>(most, is_zone ? (component.instances + zones - 1) / zones : killed);
+    const Loss loss = failure.group == "zone" && zones > 1 && part.spread.empty()
+                          ? Loss{.has_fullest_zone = true}
+                          : Loss{failure.addresses};
+    most = std::max(most, servers_left(plan, part, component.instances, loss).lost);
   }
   return most;
 }
@@ -126,11 +128,13 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   FaultTrials faults(trials_, settings, FaultTrials::Depth::kVerdictOnly);
   faults.run_healthy();
   Diagnostics diagnostics;
-  std::vector<FailureCase> cases =
-      read_failure_cases(
-          trials_.load(settings).plan, faults.healthy(), question_, diagnostics, Sampling::kBusiest)
-          .cases;
+  const ScenarioPlan plan = trials_.load(settings).plan;
+  const std::vector<FailureCase> all =
+      read_failure_cases(plan, faults.healthy(), question_, diagnostics, Sampling::kBusiest).cases;
   diagnostics.throw_if_any();
+  std::vector<FailureCase> cases =
+      collected(equal_cases(plan, faults.healthy(), all),
+                [&all](const auto& equal) { return all[equal.front()]; });
   std::rotate(
       cases.begin(), std::ranges::find(cases, last_fatal_, &FailureCase::group), cases.end());
 
@@ -152,6 +156,8 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       }
     }
   }
+  trials_.expect("Testing the failures",
+                 faults.events_of_trial() * static_cast<double>(tests.size()));
   trials_.run_side_by_side(tests.size(), [&](Trials& own, std::size_t index) {
     Test& test = tests[index];
     const FaultTrial trial = faults.branch(own).kill(
@@ -173,6 +179,20 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
     healthy.level = std::max(healthy.level, test.after.level);
   }
   return healthy;
+}
+
+void SurvivalTest::announce_busiest(const std::vector<std::string>& settings) const {
+  const ScenarioPlan plan = trials_.whole_plan(settings);
+  std::optional<FullPart> busiest = busiest_by_arithmetic(plan);
+  const std::optional<ForecastLoad> cores = busiest_forecast(plan);
+  const bool is_of_loss = cores && cores->load > 1.001 * (busiest ? busiest->busy : 0);
+  busiest = is_of_loss ? FullPart{cores->name(), cores->load} : busiest;
+  if (busiest) {
+    trials_.announce({.finding = fmt::format("{}no part is busier than {}, at {:.0f}%",
+                                             is_of_loss ? "after the worst loss, " : "",
+                                             busiest->name,
+                                             100 * busiest->busy)});
+  }
 }
 
 std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& plan) const {

@@ -55,6 +55,9 @@ class SurvivalTest {
   /// system without load.
   [[nodiscard]] std::optional<ForecastLoad> busiest_forecast(const ScenarioPlan& plan) const;
 
+  /// Announces the busiest resource by arithmetic.
+  void announce_busiest(const std::vector<std::string>& settings) const;
+
  private:
   Trials& trials_;
   std::string question_;

@@ -122,6 +122,8 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
                                       const RunResult& healthy,
                                       const std::string& name,
                                       const FleetSizes& later) {
+  constexpr std::size_t kFleet =
+      16;  // in a larger one, a second busiest instance shows nothing new
   std::vector<Instance> instances;
   for (const ScenarioPlan::Part& part : plan.parts) {
     if (part.name == name || part.name.starts_with(name + ".") ||
@@ -138,7 +140,11 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
       }
       add_instances(part.name, steps, instances);
       if (instances.size() > first) {
-        mark_busiest(busiest_addresses(healthy, part.name), std::span(instances).subspan(first));
+        std::vector<std::string> busiest = busiest_addresses(healthy, part.name);
+        if (part.plan.profile.are_instances_interchangeable && instances.size() > first + kFleet) {
+          busiest.resize(std::min<std::size_t>(busiest.size(), 1));
+        }
+        mark_busiest(busiest, std::span(instances).subspan(first));
       }
     }
   }

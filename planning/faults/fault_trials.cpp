@@ -130,7 +130,13 @@ FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Dept
       without_spikes_(settings_of(SystemModel(plan_).without_spikes())),
       topology_(topology_of(Traffic(plan_))),
       warm_up_(depth == Depth::kServiceOnly ? 0s : in_whole_seconds(plan_.keys.run.warm_up.length)),
-      failure_time_(time_of_failure(plan_)) {}
+      failure_time_(time_of_failure(plan_)) {
+  if (const std::optional<Settling>& times = trials.settling();
+      times && times->is_proven && is_steady(plan_)) {
+    stretch_ = in_whole_seconds(plan_.keys.run.duration - plan_.keys.run.warm_up.length);
+    failure_time_ = std::min(failure_time_, warm_up_ + *stretch_);
+  }
+}
 
 CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
                                    const Experiment& experiment,
@@ -150,7 +156,7 @@ CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
 /// It goes on until it has seen the rare operations too.
 RunResult FaultTrials::run_without_faults(bool traces) {
   constexpr double kEventsForRareRequests = 500'000;
-  const Time first = failure_time_ + kFirstLook;
+  const Time first = stretch_ ? failure_time_ : failure_time_ + kFirstLook;
   const bool is_brief = depth_ == Depth::kServiceOnly;
   const auto next = [&](Time now, const Pacing::Look& look) -> std::optional<Time> {
     if (now > first || is_brief) {
@@ -167,7 +173,7 @@ RunResult FaultTrials::run_without_faults(bool traces) {
 }
 
 void FaultTrials::run_healthy() {
-  const Time until = failure_time_ + kFirstLook;
+  const Time until = stretch_ ? failure_time_ : failure_time_ + kFirstLook;
   try {
     healthy_ = run_without_faults(true);
   } catch (const SearchStopped& stopped) {
@@ -179,9 +185,15 @@ void FaultTrials::run_healthy() {
     reduce_load(to_seconds(healthy_.duration) / to_seconds(until));
     compared_ = run_without_faults(false);
   }
-  measured_ = std::max(measured_, measured_time(compared_));
+  measured_ = std::max(measured_, stretch_.value_or(measured_time(compared_)));
   failure_time_ =
       compared_.duration < until ? std::min(failure_time_, compared_.duration / 3) : failure_time_;
+}
+
+double FaultTrials::events_of_trial() const {
+  constexpr Duration kUsualOutage = 5s;
+  return static_cast<double>(compared_.events) / to_seconds(compared_.simulated()) *
+         to_seconds(failure_time_ + kUsualOutage + measured_);
 }
 
 /// Events are roughly proportional to the load.
@@ -230,6 +242,7 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
                       .allowed = allowed_share(failure),
                       .kills_shard = std::ranges::any_of(failure.addresses, is_shard),
                       .measured = measured_,
+                      .filling = stretch_ ? std::max<Duration>(measured_, 4s) : 8 * measured_,
                       .effort = trials_->further_events()});
   const Pacing pacing = course.pacing();
   trial.result = depth_ == Depth::kServiceOnly

@@ -70,6 +70,9 @@ class FaultTrials {
 
   [[nodiscard]] Time failure_time() const { return failure_time_; }
 
+  /// The events of one trial whose outage is short, roughly. Call it after `run_healthy`.
+  [[nodiscard]] double events_of_trial() const;
+
   /// The run without faults, with the load of the scenario.
   [[nodiscard]] const RunResult& healthy() const { return healthy_; }
 
@@ -111,7 +114,8 @@ class FaultTrials {
   Topology topology_;
   Time warm_up_;
   Time failure_time_;
-  Duration measured_{0};  // the shortest stretch that gives a verdict
+  std::optional<Duration> stretch_;  // of a large system whose calendar needs only a short one
+  Duration measured_{0};             // the shortest stretch that gives a verdict
   double load_share_ = 1;
   RunResult healthy_;
   RunResult compared_;  // without faults, and with the load of the trials

@@ -125,6 +125,51 @@ Verdict recovery_of(const RunResult& result,
                                                       : Verdict::kMissed;
 }
 
+std::optional<Shortfall> collapse_in_runs(Trials& trials,
+                                          const std::vector<std::string>& settings,
+                                          const Burst& burst) {
+  constexpr std::uint64_t kEventsEnough = 1'000'000;
+  constexpr std::int64_t kEventsMax = 200'000'000;
+  const ScenarioPlan plan = trials.load(settings).plan;
+  const SystemModel model(plan);
+  const Time calm = std::chrono::ceil<std::chrono::seconds>(plan.keys.run.warm_up.length);
+  const Time start = calm + 3s;
+  std::vector<std::string> entries;
+  for (const ComponentModel& component : model.components()) {
+    if (can_rise(component)) {
+      const std::string action = fmt::format(R"(set: "{}.{}", to: {:.4f})",
+                                             component.name(),
+                                             component.load->factor_setting,
+                                             burst.times);
+      entries.push_back(entry_text(start, burst.length, action));
+    }
+  }
+  const KeyChange timeline{"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
+  const std::vector<std::string> all =
+      joined(settings, settings_of(joined(model.without_spikes(), {timeline})));
+  // Most systems recover at once, which a short run shows.
+  for (Duration after = 10s;; after = std::max<Duration>(4 * after, 90s)) {
+    const Time end = start + burst.length + after;
+    CompiledScenario scenario = trials.load_for(all, {}, calm, end);
+    scenario.plan.expectations.clear();
+    trials.expect("Testing a burst", events_of_run(scenario.plan));
+    const RunResult result = trials.run_once(std::move(scenario), kEventsMax);
+    const bool is_first = after == 10s;
+    const bool is_last = !is_first && (after > 20min || result.events > kEventsEnough);
+    const auto verdicts = collected(result.operations, [&](const OperationResult& one) {
+      return recovery_of(result, one, start, end - (is_first ? 6s : after / 3), is_last);
+    });
+    if (result.complete && std::ranges::count(verdicts, Verdict::kMet) == std::ssize(verdicts)) {
+      return std::nullopt;
+    }
+    if (!result.complete || (!is_first && find_in(verdicts, Verdict::kMissed) != nullptr)) {
+      return Shortfall{.overload = shortfall_of(result).overload,
+                       .burst = burst.length,
+                       .run = summary_of(result)};
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) {
@@ -152,45 +197,8 @@ std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) 
 std::optional<Shortfall> collapse_after(Trials& trials,
                                         const std::vector<std::string>& settings,
                                         const Burst& burst) {
-  constexpr std::uint64_t kEventsEnough = 1'000'000;
-  constexpr std::int64_t kEventsMax = 200'000'000;
-  const ScenarioPlan plan = trials.load(settings).plan;
-  const SystemModel model(plan);
-  const Time calm = std::chrono::ceil<std::chrono::seconds>(plan.keys.run.warm_up.length);
-  const Time start = calm + 3s;
-  std::vector<std::string> entries;
-  for (const ComponentModel& component : model.components()) {
-    if (can_rise(component)) {
-      const std::string action = fmt::format(R"(set: "{}.{}", to: {:.4f})",
-                                             component.name(),
-                                             component.load->factor_setting,
-                                             burst.times);
-      entries.push_back(entry_text(start, burst.length, action));
-    }
-  }
-  const KeyChange timeline{"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
-  const std::vector<std::string> all =
-      joined(settings, settings_of(joined(model.without_spikes(), {timeline})));
-  // Most systems recover at once, which a short run shows.
-  for (Duration after = 10s;; after = std::max<Duration>(4 * after, 90s)) {
-    const Time end = start + burst.length + after;
-    CompiledScenario scenario = trials.load_for(all, {}, calm, end);
-    scenario.plan.expectations.clear();
-    const RunResult result = trials.run_once(std::move(scenario), kEventsMax);
-    const bool is_first = after == 10s;
-    const bool is_last = !is_first && (after > 20min || result.events > kEventsEnough);
-    const auto verdicts = collected(result.operations, [&](const OperationResult& one) {
-      return recovery_of(result, one, start, end - (is_first ? 6s : after / 3), is_last);
-    });
-    if (result.complete && std::ranges::count(verdicts, Verdict::kMet) == std::ssize(verdicts)) {
-      return std::nullopt;
-    }
-    if (!result.complete || (!is_first && find_in(verdicts, Verdict::kMissed) != nullptr)) {
-      return Shortfall{.overload = shortfall_of(result).overload,
-                       .burst = burst.length,
-                       .run = summary_of(result)};
-    }
-  }
+  return trials.reduced(trials.reduction_for(settings, Likeness::kBusyParts),
+                        [&] { return collapse_in_runs(trials, settings, burst); });
 }
 
 }  // namespace napkin::planning

@@ -23,7 +23,8 @@ struct Burst {
 [[nodiscard]] std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm);
 
 /// Runs the variant with a burst instead of its faults and spikes. Nothing if it recovers: it
-/// answers as before, or its backlog shrinks.
+/// answers as before, or its backlog shrinks. A large system runs as a slice if all parts that the
+/// burst can fill have the same load there.
 [[nodiscard]] std::optional<Shortfall> collapse_after(Trials& trials,
                                                       const std::vector<std::string>& settings,
                                                       const Burst& burst);

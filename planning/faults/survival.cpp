@@ -6,6 +6,10 @@
 #include <map>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "planning/faults/conditions.h"
+#include "planning/first_answers.h"
 #include "planning/range_effects.h"
 #include "planning/settled_start.h"
 #include "sim/base/parallel.h"
@@ -83,6 +87,71 @@ JudgedCase judge_equals(const Trials& trials,
   return {std::move(all), own.effort(), own.highest_load(), own.stop_reason()};
 }
 
+Guess answer_about(const FailureCase& failure, Verdict verdict, std::string runs) {
+  return {.has_run = true,
+          .finding = fmt::format("it {} the loss of {}",
+                                 verdict == Verdict::kMet      ? "survives"
+                                 : verdict == Verdict::kMissed ? "does not survive"
+                                                               : "may or may not survive",
+                                 failure.text()),
+          .runs = std::move(runs)};
+}
+
+/// Announces what the first failure does to a slice of a large system.
+void look_at_first_failure(Trials& trials,
+                           const std::vector<std::string>& load,
+                           const std::string& question) {
+  const std::optional<FirstLook> look = trials.first_look(load);
+  if (!look || look->reduction.slice.empty()) {
+    return;
+  }
+  trials.reduced(look->reduction, [&] {
+    Diagnostics outside;  // the slice may lack the named instances
+    const std::vector<FailureCase> cases =
+        read_failure_cases(
+            trials.load(load).plan, look->result, question, outside, Sampling::kBusiest)
+            .cases;
+    if (cases.empty() || !outside.empty()) {
+      return;
+    }
+    FaultTrials faults(trials, load, FaultTrials::Depth::kVerdictOnly);
+    faults.run_healthy();
+    const Verdict verdict = faults.kill(cases.front(), HostFault::kCrash).sustained;
+    trials.announce(answer_about(cases.front(), verdict, runs_of(look->reduction)));
+  });
+}
+
+/// Adds the cases in their order. Throws SearchStopped if one of them was stopped.
+void add_cases(Trials& trials,
+               const std::vector<std::vector<std::size_t>>& groups,
+               std::vector<JudgedCase> judged,
+               SurvivalReport& report) {
+  std::map<std::size_t, Survival> by_index;
+  std::string stop_reason;
+  for (std::size_t group = 0; group < groups.size(); ++group) {
+    JudgedCase& one = judged[group];
+    trials.add_runs(one.effort, one.highest_load);
+    if (group == 0 && !one.survivals.empty()) {
+      const Survival& first = one.survivals.front();
+      trials.note_answer(answer_about(first.failure, first.verdict, "the first trials"));
+    }
+    stop_reason = stop_reason.empty() ? one.stop_reason : stop_reason;
+    report.unjudged += groups[group].size() - one.survivals.size();
+    for (std::size_t place = 0; place < one.survivals.size(); ++place) {
+      by_index[groups[group][place]] = std::move(one.survivals[place]);
+    }
+  }
+  report.cases = collected(by_index, [](const auto& one) { return one.second; });
+  Notices notices;
+  for (const Survival& one : report.cases) {
+    notices.merge(one.notices);
+  }
+  trials.keep(notices);
+  if (!stop_reason.empty()) {
+    throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});
+  }
+}
+
 }  // namespace
 
 Verdict SurvivalReport::verdict() const {
@@ -118,49 +187,44 @@ SurvivalReport find_survival(Trials& trials,
   const std::vector<std::string> load = load_settings(trials.whole_plan(), target, diagnostics);
   diagnostics.throw_if_any();
   const CompiledScenario scenario = trials.load(load);
-  static_cast<void>(read_failure_cases(
-      scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics));
+  const FailureCases asked = read_failure_cases(
+      scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics);
   diagnostics.throw_if_any();  // before the first run
-  FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
+  const bool limits_outage = asked.cases.front().outage_max != Duration::max();
+  SurvivalTest(trials, question).announce_busiest(load);
   SurvivalReport report{.question = question,
-                        .failure_time = faults.failure_time(),
+                        .failure_time = time_of_failure(scenario.plan),
                         .slice = trials.slice(),
                         .settled = settled_settings(trials.whole_plan(load))};
   trials.until_stopped([&] {
+    look_at_first_failure(trials, load, question);
+    FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
+    report.failure_time = faults.failure_time();
     faults.run_healthy();
+    // In a large fleet, each further instance costs much. It differs mainly in the length of its
+    // outage, which depends on the moment of the next health check.
+    const bool is_costly = trials.reduces(load) && !limits_outage;
     const FailureCases failures =
-        read_failure_cases(scenario.plan, faults.healthy(), question, diagnostics);
+        read_failure_cases(scenario.plan,
+                           faults.healthy(),
+                           question,
+                           diagnostics,
+                           is_costly ? Sampling::kBusiest : Sampling::kWide);
     diagnostics.throw_if_any();
     report.samples = failures.samples;
     const auto groups = equal_cases(scenario.plan, faults.healthy(), failures.cases);
+    trials.expect("Testing the failures",
+                  2 * faults.events_of_trial() * static_cast<double>(groups.size()));
     std::vector<JudgedCase> judged(groups.size());
     judge_cases(judged, [&](std::size_t group) {
       return judge_equals(trials, faults, collected(groups[group], [&](std::size_t index) {
                             return failures.cases[index];
                           }));
     });
-    std::map<std::size_t, Survival> by_index;
-    std::string stop_reason;
-    for (std::size_t group = 0; group < groups.size(); ++group) {
-      JudgedCase& one = judged[group];
-      trials.add_runs(one.effort, one.highest_load);
-      stop_reason = stop_reason.empty() ? one.stop_reason : stop_reason;
-      for (std::size_t place = 0; place < one.survivals.size(); ++place) {
-        by_index[groups[group][place]] = std::move(one.survivals[place]);
-      }
-    }
-    report.cases = collected(by_index, [](const auto& one) { return one.second; });
-    Notices notices;
-    for (const Survival& one : report.cases) {
-      notices.merge(one.notices);
-    }
-    trials.keep(notices);
-    report.unjudged = failures.cases.size() - report.cases.size();
-    if (!stop_reason.empty()) {
-      throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});
-    }
+    add_cases(trials, groups, std::move(judged), report);
   });
   report.stop_reason = trials.stop_reason();
+  report.best_so_far = trials.best_so_far();
   report.effort = trials.effort();
   return report;
 }

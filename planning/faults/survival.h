@@ -37,6 +37,7 @@ struct SurvivalReport {
   std::string stop_reason{};           ///< empty if all cases were judged
   std::size_t unjudged = 0;            ///< the cases that a stop has left out
   std::vector<std::string> settled{};  ///< the overrides for the steady state of its runs
+  std::optional<Guess> best_so_far{};  ///< of a search that was stopped
 
   /// The least favourable verdict of all cases.
   [[nodiscard]] Verdict verdict() const;

@@ -98,7 +98,9 @@ std::optional<Duration> TrialCourse::next_stretch(const RunResult& stretch) {
   const Outage& outage = state_.outage;
   const Duration began = stretch.warm_up - options_.fault;
   const bool suffers = outage.is_lasting || outage.still_harmed > 0;
-  const Duration glance = std::max({kShortestStretch, options_.measured / 4, outage.observed / 3});
+  const Duration glance = std::max({std::min(kShortestStretch, 2 * options_.measured),
+                                    options_.measured / 4,
+                                    outage.observed / 3});
   const auto at_least = [&stretch](Duration length) {
     return stretch.measured() < length ? std::optional(length) : std::nullopt;
   };
@@ -216,7 +218,7 @@ Duration TrialCourse::time_to_decide(const RunResult& stretch, bool is_missed) c
   const Duration affordable = time_for_events(calm_, kEventsForPrecision);
   // The queue of a busy resource needs time to build up.
   const bool may_fill = !is_missed && stretch.bottleneck && stretch.bottleneck->level > kBusy;
-  const Duration to_fill = may_fill ? std::min(8 * options_.measured, affordable / 2) : 0s;
+  const Duration to_fill = may_fill ? std::min(options_.filling, affordable / 2) : 0s;
   if (options_.depth == TrialDepth::kServiceOnly) {
     return to_fill;
   }

@@ -30,6 +30,7 @@ class TrialCourse {
     double allowed = 0;  ///< see Outage; 0 if nothing can replace a dead instance
     bool kills_shard = false;
     Duration measured{0};      ///< the shortest stretch that gives a verdict
+    Duration filling{0};       ///< the time in which the queue of a busy resource builds up
     std::uint64_t effort = 0;  ///< events for a backlog that shrinks slowly, or perhaps not at all
   };
 

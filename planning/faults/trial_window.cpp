@@ -9,6 +9,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/model/forecast.h"
+#include "sim/model/survivors.h"
 
 namespace napkin::planning {
 
@@ -115,8 +116,8 @@ bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch) {
     const auto working = std::ranges::count_if(component->instances, [](const InstanceResult& one) {
       return one.busiest_resource() != nullptr && one.busiest_resource()->utilisation > 0;
     });
-    return cores.load * static_cast<double>(cores.servers->instances) >
-           static_cast<double>(working);
+    const ServersLeft left{cores.servers->instances, cores.servers->instances - working};
+    return left.count() == 0 || cores.load * left.growth() > 1;
   });
 }
 

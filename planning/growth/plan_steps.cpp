@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <numeric>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -13,88 +12,14 @@
 
 #include "planning/changing_load.h"
 #include "planning/cost/exclusions.h"
+#include "planning/first_answers.h"
+#include "planning/growth/fleet_changes.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
-#include "sim/spec/part_owner.h"
 
 namespace napkin::planning {
 
 namespace {
-
-/// With the modulo, a key stays if both remainders are equal. Other algorithms move only the share
-/// of the new shards.
-double moved_share(const std::string& algorithm, std::int64_t from, std::int64_t to) {
-  const std::int64_t cycle = algorithm == "modulo" ? std::lcm(from, to) : to;
-  return 1 - static_cast<double>(from) / static_cast<double>(cycle);
-}
-
-std::vector<Resharding> reshardings_between(const ScenarioPlan& before,
-                                            const ScenarioPlan& after,
-                                            const DataGrowth& growth) {
-  constexpr double kUsualCopy = 20e6;  // as for the action `reshard`
-  const std::vector<StoredData> all_data = stored_data(after, growth);
-  const SystemModel model(after);
-  std::vector<Resharding> moves;
-  for (const ScenarioPlan::Part& part : after.parts) {
-    const ScenarioPlan::Part* const old = before.find_part(part.name);
-    const StoredData* const data = find_in(all_data, &part, &StoredData::part);
-    const ComponentModel& component = model.of(part);
-    const bool has_disks =
-        data == nullptr ? component.is_database && is_in_system(part) : !data->keys.is_in_memory;
-    if (old == nullptr || !has_disks || part.plan.profile.are_instances_interchangeable) {
-      continue;
-    }
-    const std::vector<InstanceStep>& steps = part.plan.profile.instance_steps;
-    Resharding move{part.name, old->plan.profile.instance_steps.front().count, steps.front().count};
-    if (move.to <= move.from) {
-      continue;
-    }
-    move.moved_share = moved_share(component.placement.value, move.from, move.to);
-    move.bytes_per_second = data == nullptr ? kUsualCopy : data->keys.copy_bps / 8;
-    // A new shard gets its rows once, and passes them on. A new node fetches its own copies.
-    const double copies = steps.size() > 1 ? 1 : static_cast<double>(component.copies.value);
-    const std::optional<Fact<double>>& row = component.row_bytes;
-    if (data != nullptr) {
-      move.moved_bytes = data->bytes * copies * move.moved_share;
-    } else if (row && part.plan.profile.rows > 0) {
-      move.moved_bytes =
-          static_cast<double>(part.plan.profile.rows) * row->value * copies * move.moved_share;
-    }
-    moves.push_back(std::move(move));
-  }
-  return moves;
-}
-
-std::vector<HardwareChange> hardware_between(const ScenarioPlan& before,
-                                             const ScenarioPlan& after) {
-  const SystemModel old(before);
-  const SystemModel model(after);
-  const auto cores_of = [](const ComponentModel& one) {
-    return one.profile().servers.empty() ? 0 : one.profile().servers.front().each;
-  };
-  const auto most_of = [](const ScenarioPlan& plan, const std::string& name) {
-    const Control* const scaler = autoscaler_of(plan, name);
-    return scaler == nullptr ? 0 : static_cast<std::int64_t>(scaler->to);
-  };
-  std::vector<HardwareChange> changes;
-  for (const ComponentModel& now : model.components()) {
-    const ComponentModel* const was = old.find(now.name());
-    if (was == nullptr || !is_in_system(*now.part)) {
-      continue;
-    }
-    const std::string& name = now.name();
-    const char* const things = now.key.starts_with("machines.") ? "machines" : "servers";
-    for (const HardwareChange& change :
-         {HardwareChange{name, things, was->instances, now.instances},
-          HardwareChange{name, "servers at most", most_of(before, name), most_of(after, name)},
-          HardwareChange{name, "cores each", cores_of(*was), cores_of(now)}}) {
-      if (change.from != change.to) {
-        changes.push_back(change);
-      }
-    }
-  }
-  return changes;
-}
 
 /// The reason of the most expensive configuration, or of one that may be enough.
 DeadEnd dead_end_of(const Grid& grid, const std::vector<Configuration>& all, std::int64_t month) {
@@ -154,6 +79,45 @@ class StepSearch {
       }
       before = std::move(*step);
       limit = std::move(next);
+    }
+  }
+
+  /// Looks for a fleet that does without a part of the first purchase.
+  void find_alternative() {
+    constexpr int kTriesMax = 2;
+    const auto purchase = std::ranges::find_if(
+        plan_.steps, [](const PlanStep& one) { return one.reason.has_value(); });
+    if (purchase == plan_.steps.end()) {
+      return;
+    }
+    const Settings before = purchase == plan_.steps.begin() ? Settings() : (purchase - 1)->settings;
+    const std::int64_t first = purchase->first_month;
+    const std::int64_t last = std::min(first + months_of_purchase(first) - 1, purchase->last_month);
+    const ScenarioPlan old = trials_.whole_plan(before);
+    const FleetSearch search = fleets_for(last, before, false);
+    int tries = 0;
+    for (const Configuration& one : search.configurations()) {
+      if (one.state != Configuration::State::kOpen || one.level > kGuessedLevel) {
+        continue;
+      }
+      const Settings settings = search.settings(one);
+      const std::vector<HardwareChange> own = hardware_between(old, trials_.whole_plan(settings));
+      const auto is_bought = [&own](const HardwareChange& change) {
+        return std::ranges::any_of(own, [&change](const HardwareChange& other) {
+          return other.component == change.component && other.things == change.things &&
+                 other.to >= change.to;
+        });
+      };
+      if (std::ranges::all_of(purchase->hardware, is_bought)) {
+        continue;
+      }
+      if (!limit_by_runs(settings, last, Rigour::kScreen)) {
+        const PlanStep other = step_of(one, before, first, last);
+        plan_.alternative = {other.changes, other.hardware, other.extra_dollars};
+      }
+      if (plan_.alternative || ++tries == kTriesMax) {
+        return;
+      }
     }
   }
 
@@ -218,6 +182,9 @@ class StepSearch {
     if (plan_.guess) {
       trials_.announce(*plan_.guess);
     }
+    look_at_fleet(trials_,
+                  load_of(plan_.guess ? plan_.demand.rend() - busiest - 1 : 0),
+                  plan_.guess.value_or(Guess{}));
   }
 
   void keep(PlanStep step) {
@@ -373,6 +340,7 @@ void find_steps(Trials& trials,
   StepSearch search(trials, prices, tell, plan);
   try {
     search.run();
+    search.find_alternative();
   } catch (const SearchStopped&) {
     search.note_runs();
     throw;

@@ -153,19 +153,53 @@ class PlanDetails {
       add_once(loads, plan_.parameter.at_least(share * step.confirmed_load));
     }
     const double confirmed = plan_.parameter.at_least(step.confirmed_load);
-    std::vector<LoadPoint> curve(loads.size());
+    const std::optional<Reduction> slice = slice_for(at_load(step, confirmed));
+    plan_.has_curve_of_slice = slice && !slice->slice.empty();
+    plan_.curve.resize(loads.size());
     trials_.run_side_by_side(loads.size(), [&](Trials& own, std::size_t index) {
       // The loads that the plan relies on get the effort of its other runs.
       const double load = loads[index];
-      CompiledScenario scenario = own.load_at_peak(at_load(step, load));
       const bool is_known = load == confirmed && !has_daily_load(own.whole_plan());
-      curve[index] = load_point(load,
-                                is_known            ? *step.run
-                                : load <= confirmed ? own.run(scenario)
-                                                    : own.measure(scenario));
+      const auto run = [&] {
+        CompiledScenario scenario = own.load_at_peak(at_load(step, load));
+        return load <= confirmed ? own.run(scenario) : own.measure(scenario);
+      };
+      plan_.curve[index] = load_point(load, is_known ? *step.run : own.reduced(slice, run));
       return true;
     });
-    plan_.curve = std::move(curve);
+  }
+
+  /// Finds the resource behind each purchase, and the one to watch.
+  void add_signs() {
+    const PlanStep today{.confirmed_load = plan_.parameter.value(), .run = plan_.today};
+    const PlanStep* before = &today;
+    for (PlanStep& step : plan_.steps) {
+      const PlanStep& old = *std::exchange(before, &step);
+      step.busiest = fullest_in(step, step.last_month, &MonthDemand::needed, is_processing);
+      if (!step.reason) {
+        continue;
+      }
+      auto after = levels_in(step, step.first_month);
+      auto without = levels_in(old, step.first_month);
+      const auto is_relieved = [&](const ResourceUse& one) {
+        return without[one.name] > 1.03 * after[one.name];
+      };
+      step.without_it = fullest_in(old, step.first_month, &MonthDemand::needed, is_relieved);
+      if (!plan_.sign && step.first_month > 0) {
+        plan_.sign = fullest_in(old, old.last_month, &MonthDemand::load, is_relieved);
+      }
+    }
+    if (!plan_.sign) {
+      plan_.sign = fullest_in(*before, before->last_month, &MonthDemand::load, is_processing);
+    }
+  }
+
+  [[nodiscard]] bool measures(UnaskedAvailability unasked) const {
+    constexpr double kSecondsOfFaults = 3000;  // simulated, for a usual number of kinds
+    constexpr double kCheapEvents = 10e6;
+    const double events = kSecondsOfFaults * size_of(*plan_.steps.back().run).events_per_second;
+    return unasked == UnaskedAvailability::kAlways ||
+           (unasked == UnaskedAvailability::kIfCheap && events <= kCheapEvents);
   }
 
   void add_availability(const PlanStep& step) {
@@ -210,6 +244,38 @@ class PlanDetails {
       levels[data.name()] = data.level();
     }
     return levels;
+  }
+
+  static bool is_processing(const ResourceUse& one) {
+    return one.name.ends_with("(cores)") || one.name.ends_with("(disk)") ||
+           one.name.ends_with("(vcpus)");
+  }
+
+  /// The fullest of the wanted resources of a fleet, at one of the loads of a month.
+  [[nodiscard]] std::optional<ResourceUse> fullest_in(
+      const PlanStep& step,
+      std::int64_t month,
+      double MonthDemand::* load,
+      const std::function<bool(const ResourceUse&)>& is_wanted) const {
+    const MonthDemand& demand = plan_.demand[static_cast<std::size_t>(month)];
+    const std::vector<std::string> of_data =
+        collected(stored_data(trials_.whole_plan(step.settings)), &StoredData::name);
+    std::optional<ResourceUse> fullest;
+    for (const auto& [name, level] : levels_in(step, month)) {
+      const bool is_data = find_in(of_data, name) != nullptr;
+      const ResourceUse use{
+          name, is_data ? level : level * demand.*load / demand.peak, month, is_data};
+      if (use.level > (fullest ? fullest->level : 0) && is_wanted(use)) {
+        fullest = use;
+      }
+    }
+    return fullest;
+  }
+
+  /// The curve decides nothing, so a slice may draw it.
+  [[nodiscard]] std::optional<Reduction> slice_for(const std::vector<std::string>& settings) const {
+    return trials_.settling() ? trials_.reduction_for(settings, Likeness::kBottleneck)
+                              : std::nullopt;
   }
 
   void add_work(const ScenarioPlan& today) {
@@ -292,7 +358,7 @@ Verdict WholePlan::verdict() const {
 WholePlan make_whole_plan(Trials& trials,
                           const PriceBook& prices,
                           const std::function<void(const std::string&)>& tell,
-                          bool has_all_fields) {
+                          UnaskedAvailability unasked) {
   const ScenarioPlan written = trials.whole_plan();
   const PlanningKeys keys = planning_keys(written);
   const PlanningPlaces places = planning_places(written);
@@ -304,30 +370,51 @@ WholePlan make_whole_plan(Trials& trials,
                  .name = written.keys.name,
                  .price_file = prices.name(),
                  .has_own_objectives = trials.has_own_objectives()};
+  PlanDetails details(trials, prices, plan);
   trials.until_stopped([&] {
-    PlanDetails details(trials, prices, plan);
     // A fleet may have too few or too many parts for the failures.
     blame(places.or_section(places.survive), [&] { find_steps(trials, prices, tell, plan); });
-    tell("measuring the resources and the bills");
+  });
+  trials.until_stopped([&] {  // most bills need no run, so a stopped plan has them too
+    for (const PlanStep& step : plan.steps) {
+      details.add_bills(step);
+    }
+  });
+  trials.until_stopped([&] {
+    if (!trials.stop_reason().empty()) {
+      return;
+    }
+    tell("measuring the resources");
     details.add_outlook();
     if (plan.steps.empty()) {
       return;
     }
-    for (const PlanStep& step : plan.steps) {
-      details.add_bills(step);
-    }
     details.add_courses();
-    tell("measuring the latency over the load");
-    details.add_curve(plan.steps.back());
-    if (Diagnostics checked; has_all_fields || !monthly_objectives(written, checked).empty()) {
+    details.add_signs();
+    Diagnostics checked;
+    const bool asks_availability = !monthly_objectives(written, checked).empty();
+    const auto add_availability = [&] {
       tell("measuring the damage of each fault");
       details.add_availability(plan.steps.front());
       if (plan.steps.size() > 1) {
         details.add_availability(plan.steps.back());
       }
+    };
+    if (asks_availability) {
+      add_availability();
     }
+    plan.is_decided = true;
+    tell("measuring the latency over the load");
+    details.add_curve(plan.steps.back());
     blame(places.or_section(places.growth), [&] { details.add_effects(plan.steps.back()); });
+    if (!asks_availability && details.measures(unasked)) {
+      add_availability();
+    }
   });
+  if (const std::optional<Guess> best = trials.best_so_far()) {
+    plan.best_so_far = best->finding.empty() ? best : plan.guess;
+  }
+  std::erase_if(plan.curve, [](const LoadPoint& one) { return one.load == 0; });  // not finished
   plan.stop_reason = trials.stop_reason();
   plan.effort = trials.effort();
   return plan;

@@ -58,6 +58,21 @@ struct Resharding {
   }
 };
 
+/// The cheapest other way to carry the load of a purchase. It has passed only the first tests.
+struct Alternative {
+  std::vector<StepChange> changes{};
+  std::vector<HardwareChange> hardware{};
+  double extra_dollars = 0;
+};
+
+/// The use of a resource at the peak of a usual day in a month, without the reserve.
+struct ResourceUse {
+  std::string name;  ///< "web (cores)"
+  double level = 0;
+  std::int64_t month = 0;
+  bool is_data = false;
+};
+
 /// A fleet, and the months for which it is enough.
 struct PlanStep {
   std::int64_t first_month = 0;
@@ -74,6 +89,9 @@ struct PlanStep {
   std::shared_ptr<const RunResult> run{};  ///< at the confirmed load
   std::optional<AvailabilityReport> availability{};
   std::optional<double> full_at{};  ///< the load that fills its first resource, by extrapolation
+  std::optional<ResourceUse> busiest{};  ///< of its cores and disks, at the confirmed load
+  /// The resource that makes this purchase necessary, at the needed load of its first month.
+  std::optional<ResourceUse> without_it{};
 };
 
 /// No allowed fleet is enough from this month on.
@@ -124,7 +142,12 @@ struct WholePlan {
   std::optional<DeadEnd> dead_end{};
   /// No allowed fleet meets the availability from this month on. The plan goes on without it.
   std::optional<DeadEnd> unavailable{};
-  std::optional<Guess> guess{};  ///< for the busiest month
+  std::optional<Guess> guess{};              ///< for the busiest month
+  std::optional<Guess> best_so_far{};        ///< likewise, if the plan was stopped
+  std::optional<Alternative> alternative{};  ///< to the first purchase
+  /// The resource that tells when to order next, in the last month before that. Without a later
+  /// purchase: the fullest one in the last month of the plan.
+  std::optional<ResourceUse> sign{};
   std::string name{};
   std::string price_file{};  ///< of the user; empty for list prices
   std::shared_ptr<const RunResult> today{};
@@ -133,6 +156,7 @@ struct WholePlan {
   std::vector<Bill> bills{};  ///< for each month of the steps
   std::vector<ResourceOutlook> resources{};
   std::vector<LoadPoint> curve{};  ///< of the last fleet
+  bool has_curve_of_slice = false;
   /// Of the first and the last fleet, each at the load of its last month.
   std::vector<AvailabilityReport> availability{};
   std::vector<AssumptionEffect> effects{};  ///< the strongest first
@@ -140,18 +164,21 @@ struct WholePlan {
   bool has_own_objectives = true;
   SearchEffort effort{};
   std::string stop_reason{};
+  bool is_decided = false;  ///< a stop has left out only details
 
   /// The bills from month 1 on.
   [[nodiscard]] double total_dollars() const;
   [[nodiscard]] Verdict verdict() const;
 };
 
+/// Whether a plan measures an availability that no objective asks for. That is its last work.
+enum class UnaskedAvailability : std::uint8_t { kNever, kIfCheap, kAlways };
+
 /// `tell` gets a sentence whenever a part of the work begins. Throws ScenarioError.
 /// Requires: check_section has found no mistake.
-/// Without `has_all_fields`, it measures the availability only if an objective asks for it.
 [[nodiscard]] WholePlan make_whole_plan(Trials& trials,
                                         const PriceBook& prices,
                                         const std::function<void(const std::string&)>& tell,
-                                        bool has_all_fields = true);
+                                        UnaskedAvailability unasked = UnaskedAvailability::kAlways);
 
 }  // namespace napkin::planning

@@ -42,8 +42,8 @@ void find_fastest_copy(const CopyTrial& written,
     good = known > 0 ? std::optional(written) : std::nullopt;
   }
   const bool is_too_late = written.verdict == Verdict::kMet && report.verdict() == Verdict::kMissed;
-  if (good && (bad || good->is_held_back) &&
-      !(is_too_late && kShareOfFastest * good->reached() <= written.rate)) {
+  // A margin protects only against a rate that does harm.
+  if (good && bad && !(is_too_late && kShareOfFastest * good->reached() <= written.rate)) {
     // It is slower than a rate that holds, so it needs no run.
     const double streams = report.move.plan.streams;
     const double slower = streams * round_to_digits(kShareOfFastest * good->reached() / streams, 2);

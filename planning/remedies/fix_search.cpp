@@ -12,6 +12,7 @@
 #include "planning/cost/exclusions.h"
 #include "planning/cost/fleet_bill.h"
 #include "planning/cost/fleet_cost.h"
+#include "planning/first_answers.h"
 #include "planning/remedies/suspects.h"
 #include "planning/search/fleet_search.h"
 #include "planning/settled_start.h"
@@ -71,12 +72,13 @@ class FixSearch {
         written_(trials_.written(duty_.settings)) {}
 
   void run(const std::optional<Guess>& guess) {
+    look_at_fleet(trials_, duty_.settings, guess.value_or(Guess{}));
     const Examination& first = examiner_.examine({}, duty_, Rigour::kConfirmed);
     report_.before = first.outcome.verdict;
     report_.shortfall = first.outcome.shortfall;
     if (report_.before == Verdict::kMet) {
       if (const Settings settled = settled_settings(written_.plan);
-          !settled.empty() && first.run && !trials_.reduction()) {
+          !settled.empty() && first.run && !trials_.reduces(duty_.settings)) {
         trials_.keep(cold_start_notices(trials_.run(written_), *first.run, settled));
       }
       return;
@@ -113,6 +115,10 @@ class FixSearch {
       undercut(adviser);
     } else {
       report_.is_exhaustive = true;
+    }
+    for (const auto& [key, one] : examiner_.examinations()) {
+      report_.is_exhaustive =
+          report_.is_exhaustive && (!one.is_of_slice || one.outcome.verdict == Verdict::kMet);
     }
   }
 
@@ -159,7 +165,10 @@ class FixSearch {
 
   /// Also notes the hardware among them.
   [[nodiscard]] std::vector<Candidate> suspects_of(const Settings& settings) {
-    const Examination& failed = examiner_.examine(settings, duty_, Rigour::kScreen);
+    // The sizes in the run of a slice are not those of the scenario.
+    const bool is_of_slice = examiner_.examine(settings, duty_, Rigour::kScreen).is_of_slice;
+    const Examination& failed =
+        examiner_.examine(settings, duty_, is_of_slice ? Rigour::kConditions : Rigour::kScreen);
     std::vector<Candidate> all =
         suspects_for(trials_.written(failed.settings).plan, failed.outcome.shortfall, *failed.run);
     for (const Candidate& one : all) {
@@ -307,10 +316,15 @@ FixReport find_fixes(Trials& trials,
   const std::optional<Guess> guess = fix_by_arithmetic(examiner, duty, prices);
   if (guess) {
     trials.announce(*guess);
+  } else {
+    examiner.survival().announce_busiest(duty.settings);
   }
   trials.until_stopped([&] { FixSearch(examiner, duty, report).run(guess); });
-  report.best_so_far =
-      trials.stop_reason().empty() || !report.advice.remedies.empty() ? std::nullopt : guess;
+  if (report.advice.remedies.empty() && (report.best_so_far = trials.best_so_far())) {
+    // A finding about today's fleet is no fix.
+    const bool has_no_fix = report.best_so_far->settings.empty() && guess;
+    report.best_so_far = has_no_fix ? guess : report.best_so_far;
+  }
   for (const Remedy& one : report.advice.remedies) {  // it may have failed in its other direction
     std::erase(report.advice.not_enough,
                one.changes.size() == 1 ? one.changes.front().candidate.path : "");

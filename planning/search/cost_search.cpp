@@ -11,6 +11,7 @@
 
 #include "planning/cost/exclusions.h"
 #include "planning/faults/recovery.h"
+#include "planning/first_answers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/load_parameter.h"
 
@@ -95,7 +96,8 @@ CostReport find_cheapest(Trials& trials,
   const FleetQuestion question{duty_of(trials, target, conditions), prices};
   Examiner examiner(trials, conditions);
   FleetSearch search(examiner, grid, question);
-  if (const std::optional<Guess> guess = search.guess()) {
+  const std::optional<Guess> guess = search.guess();
+  if (guess) {
     trials.announce(*guess);
   }
   CostReport report{.grid = grid,
@@ -104,6 +106,14 @@ CostReport find_cheapest(Trials& trials,
                     .currency = prices.currency(),
                     .moves_peaks = trials.moves_peaks()};
   trials.until_stopped([&] {
+    if (guess) {
+      look_at_fleet(trials, question.duty.settings, *guess);
+    }
+    search.run(1, Rigour::kConfirmed);
+    if (std::optional<Guess> best = search.cheapest() == nullptr ? std::nullopt : search.guess()) {
+      best->is_confirmed = true;
+      trials.announce(*best);
+    }
     search.run(kWanted, Rigour::kConfirmed);
     const Configuration* const cheapest = search.cheapest();
     if (cheapest != nullptr && !trials.ranges().empty()) {
@@ -120,7 +130,10 @@ CostReport find_cheapest(Trials& trials,
     }
     met += one.state == State::kMet ? 1 : 0;
   }
-  report.best_so_far = trials.stop_reason().empty() ? std::nullopt : search.guess();
+  report.best_so_far = trials.best_so_far();
+  if (report.best_so_far && !report.best_so_far->is_confirmed) {
+    report.best_so_far = search.guess();
+  }
   report.stop_reason = trials.stop_reason();
   report.effort = trials.effort();
   return report;

@@ -21,6 +21,24 @@ void add_test(Sustained test, Examination& one) {
   }
 }
 
+void announce_first_run(Trials& trials, const Settings& fleet, const Duty& duty, Verdict verdict) {
+  if (verdict == Verdict::kInconclusive || std::ranges::any_of(trials.guesses(), &Guess::has_run)) {
+    return;
+  }
+  trials.announce({.has_run = true,
+                   .finding = fmt::format("{}{} {} the objectives{}{}",
+                                          fleet.empty() ? "today's fleet" : "",
+                                          fmt::join(fleet, ", "),
+                                          verdict == Verdict::kMet ? "meets" : "misses",
+                                          duty.settings.empty() ? "" : " with ",
+                                          fmt::join(duty.settings, ", ")),
+                   .runs = "a first run"});
+}
+
+std::string name_of(const Examination& one) {
+  return one.settings.empty() ? "today's fleet" : fmt::format("{}", fmt::join(one.settings, ", "));
+}
+
 }  // namespace
 
 Duty duty_of(const Trials& trials, const std::string& target, const Conditions& conditions) {
@@ -52,17 +70,22 @@ const Examination* Examiner::known_miss(const Settings& fleet, const Duty& duty)
 }
 
 const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Rigour rigour) {
-  if (const Examination* const miss = known_miss(fleet, duty)) {
+  const bool is_screen = rigour == Rigour::kScreen;
+  if (const Examination* const miss = known_miss(fleet, duty);
+      miss != nullptr && (is_screen || !miss->is_of_slice)) {
     return *miss;
   }
   Examination& one = known_[{fleet, duty.size}];
+  if (!is_screen && std::exchange(one.is_of_slice, false)) {
+    one.outcome = {};
+    one.passed.erase("objectives");
+  }
   if (one.rigour >= rigour &&
       (one.rigour > Rigour::kScreen || one.suspicions == failed_tests_.size())) {
     return one;
   }
   one.settings = joined(duty.settings, fleet);
   one.outcome.doubt_allowed = duty.doubt_allowed;
-  const bool is_screen = rigour == Rigour::kScreen;
   const auto test = [&](const std::string& name, bool is_wanted, const auto& run) {
     if (is_wanted && one.outcome.verdict == Verdict::kMet && one.passed.insert(name).second) {
       run();
@@ -72,8 +95,11 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
     }
   };
   test("objectives", true, [&] { test_objectives(one, rigour); });
+  announce_first_run(trials_, fleet, duty, one.outcome.verdict);
+  const bool has_objectives = one.outcome.verdict == Verdict::kMet;
   test("longer run", rigour == Rigour::kConfirmed, [&] {
-    const std::optional<RunResult> longer = trials_.confirm(one.settings, size_of(*one.run));
+    const std::optional<RunResult> longer =
+        trials_.confirm(one.settings, size_of(*one.run), name_of(one));
     add_test(longer ? judged(*longer, one.settings) : Sustained{Verdict::kInconclusive}, one);
   });
   one.outcome = survival_.after_failures(one.outcome, one.settings, &one.passed, is_screen);
@@ -93,6 +119,7 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
                            one.settings.empty() ? "as written" : "with ",
                            fmt::join(one.settings, ", ")),
                one.outcome.verdict);
+  one.is_of_slice = one.is_of_slice && (!has_objectives || one.outcome.verdict == Verdict::kMet);
   one.rigour = rigour;
   one.suspicions = failed_tests_.size();
   return one;
@@ -114,12 +141,34 @@ Sustained Examiner::judged(const RunResult& result, const Settings& settings) {
   return sustained_in(result);
 }
 
+/// False if the system is small, changes over its run, or has no slice with its bottleneck.
+bool Examiner::screen_on_slice(Examination& one) {
+  const std::optional<Reduction> reduction =
+      trials_.reduction_for(one.settings, Likeness::kBottleneck);
+  if (!reduction || reduction->slice.empty() || !is_steady(trials_.whole_plan(one.settings))) {
+    return false;
+  }
+  RunResult result =
+      trials_.reduced(reduction, [&] { return trials_.run(trials_.load(one.settings)); });
+  add_test(sustained_in(result), one);
+  one.run = summary_of(std::move(result));
+  return true;
+}
+
 void Examiner::test_objectives(Examination& one, Rigour rigour) {
+  one.is_of_slice = rigour == Rigour::kScreen && screen_on_slice(one);
+  if (one.is_of_slice) {
+    return;
+  }
   CompiledScenario scenario = trials_.load(one.settings);
-  std::optional<RunResult> result =
-      rigour == Rigour::kScreen && failed_tests_.contains("objectives")
-          ? trials_.early_miss(trials_.load(one.settings))
-          : std::nullopt;
+  std::optional<RunResult> result;
+  if (rigour != Rigour::kScreen && trials_.settling() && is_steady(scenario.plan)) {
+    // The run of a large system has so many requests that a second one would add nothing.
+    result = trials_.confirm(one.settings, {}, name_of(one));
+    one.passed.insert("longer run");
+  } else if (rigour == Rigour::kScreen && failed_tests_.contains("objectives")) {
+    result = trials_.early_miss(trials_.load(one.settings));
+  }
   if (!result) {
     result = trials_.run(scenario);
   }

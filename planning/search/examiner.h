@@ -32,7 +32,7 @@ struct Duty {
 
 enum class Rigour : std::uint8_t {
   kNone,
-  kScreen,      ///< the objectives, and the conditions that another fleet has failed
+  kScreen,      ///< the objectives, if possible on a slice, and what another fleet has failed
   kConditions,  ///< all of them
   kConfirmed,   ///< also a longer run with another seed
 };
@@ -47,6 +47,7 @@ struct Examination {
   std::optional<AvailabilityReport> availability{};
   std::set<std::string> passed{};  ///< the tests so far
   std::size_t suspicions = 0;      ///< of the examiner, at the last test
+  bool is_of_slice = false;        ///< `run` is, and no run of the whole system has missed
 };
 
 /// Tests fleets against all conditions: the objectives, the failures, a burst and the availability.
@@ -76,6 +77,7 @@ class Examiner {
 
  private:
   void test_objectives(Examination& one, Rigour rigour);
+  [[nodiscard]] bool screen_on_slice(Examination& one);
   void test_availability(Examination& one, const Settings& settings);
   [[nodiscard]] Sustained judged(const RunResult& result, const Settings& settings);
 

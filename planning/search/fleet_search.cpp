@@ -155,6 +155,12 @@ void FleetSearch::run(std::size_t wanted, Rigour rigour) {
       sort();  // a run may raise the cost of a configuration
     }
   }
+  // A slice never proves that no fleet is enough.
+  const auto largest = std::ranges::find(
+      configurations_.rbegin(), configurations_.rend(), true, &Configuration::is_of_slice);
+  if (cheapest() == nullptr && largest != configurations_.rend()) {
+    examine(*largest, std::max(rigour, Rigour::kConditions));
+  }
 }
 
 bool FleetSearch::has_hope() {
@@ -218,12 +224,15 @@ void FleetSearch::note(Configuration& one, const Examination& examination) {
   one.row.verdict = to_string(verdict);
   one.shortfall = examination.outcome.shortfall;
   one.misfit = examination.misfit;
+  one.is_of_slice = examination.is_of_slice;
   one.state = one.misfit                    ? State::kMisfit
               : verdict == Verdict::kMet    ? State::kMet
               : verdict == Verdict::kMissed ? State::kMissed
                                             : State::kUnsure;
-  one.bill = bill_of(examiner_.trials().written(examination.settings),
-                     {.run = examination.run.get(), .run_plan = &of_run});
+  one.bill =
+      bill_of(examiner_.trials().written(examination.settings),
+              one.is_of_slice ? BilledMonth{}
+                              : BilledMonth{.run = examination.run.get(), .run_plan = &of_run});
   one.cost = one.bill.fixed_dollars();
   if (one.state != State::kMissed && one.state != State::kUnsure) {
     return;

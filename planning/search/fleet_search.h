@@ -55,7 +55,8 @@ struct Configuration {
   double level = 0;  ///< of its busiest resource, by arithmetic
   Rigour rigour = Rigour::kNone;
   std::vector<Packing> packings{};
-  bool is_skipped = false;  ///< even a larger one was undecided
+  bool is_skipped = false;   ///< even a larger one was undecided
+  bool is_of_slice = false;  ///< see Examination
 
   /// Inconclusive if it was not judged.
   [[nodiscard]] Verdict verdict() const;

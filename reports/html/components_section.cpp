@@ -95,7 +95,8 @@ std::string note_of(const Server& server) {
     return server.instance->label;
   }
   const std::size_t count = server.component->instances.size();
-  return count > 2 && !server.is_overloaded
+  return server.resource->pool ? fmt::format("{} · mean of {}", server.component->kind, count)
+         : count > 2 && !server.is_overloaded
              ? fmt::format("{} · busiest of {}", server.component->kind, count)
              : server.component->kind;
 }
@@ -109,7 +110,7 @@ std::string row(const RunView& view, const Server& server) {
       escaped(server.instance->address),
       escaped(place_name(*view.result, server.instance->address), 40),
       escaped(note_of(server), 40),
-      whole_percent(resource.utilisation),
+      whole_percent(resource.lasting().utilisation),
       whole_percent(peak_of(resource)),
       mean < 0.1 ? "0" : with_prefix(two_digits(mean)),
       with_prefix(static_cast<double>(resource.queue_maximum)));

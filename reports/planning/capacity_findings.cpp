@@ -34,7 +34,7 @@ std::string headline_without_load(const CapacityReport& report) {
   const CapacityAnswer& answer = report.answer;
   const Capacity& capacity = answer.capacity;
   if (!report.stop_reason.empty()) {
-    return stopped_text(report.stop_reason);
+    return stopped_text(report.stop_reason, report.best_so_far);
   }
   if (report.recovery) {
     return fmt::format("No load recovers from a burst, not even {}.",
@@ -138,16 +138,20 @@ std::string arithmetic_text(const PartLimit::Arithmetic& forecast) {
 }
 
 /// The bottleneck and the parts that limit the system after it.
-Table limits_table(const CapacityAnswer& answer) {
+Table limits_table(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
   constexpr std::size_t kRowsMax = 4;
   constexpr double kWorthARow = 0.05;
-  Table table({{"Part", Table::Align::kLeft, 10},
+  const std::optional<double> chosen = report.load();
+  Table table({{chosen ? "At " + printable(rounded_text(answer, *chosen)) : "Part",
+                Table::Align::kLeft,
+                10},
                {"busy", Table::Align::kRight},
                {"full at", Table::Align::kRight},
                {"by arithmetic", Table::Align::kRight},
                {"", Table::Align::kLeft, 20, true}});
   std::size_t rows = 0;
-  for (const PartLimit& limit : answer.limits()) {
+  for (const PartLimit& limit : report.limits) {
     if (limit.busy < kWorthARow || ++rows > kRowsMax) {
       continue;
     }
@@ -166,8 +170,9 @@ Table limits_table(const CapacityAnswer& answer) {
 
 /// "The bottleneck is rows; the next limit is web, at about 2490/s." A component can be overloaded
 /// although its servers are not busy: a queue whose consumers take one message after the other.
-std::string bottleneck_text(const CapacityAnswer& answer) {
-  const std::vector<PartLimit>& limits = answer.limits();
+std::string bottleneck_text(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
+  const std::vector<PartLimit>& limits = report.limits;
   const auto* const missed = answer.first_missed();
   std::string bottleneck = limits.empty() ? "" : limits.front().name();
   if (missed != nullptr) {
@@ -195,14 +200,13 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
                      answer.parameter.text(answer.parameter.round(next->full_at)));
 }
 
+/// The one figure to plan with, if that is less than the system handles.
 std::string advised_load_text(const CapacityReport& report) {
   const std::optional<double> load = advised_load(report);
-  return load ? fmt::format(
-                    "Plan with about {}, where {} is {} busy. Above that, the predicted "
-                    "latency of real servers was mostly off by more than 50%.",
-                    report.answer.parameter.text(*load),
-                    report.answer.limits().front().name(),
-                    whole_percent(kAdvisedUse))
+  return load ? fmt::format("Plan with {}, where {} is {} busy.",
+                            report.answer.parameter.text(*load),
+                            report.limits.front().name(),
+                            whole_percent(kAdvisedUse))
               : "";
 }
 
@@ -217,7 +221,7 @@ AnswerText load_text(const CapacityAnswer& answer) {
 std::string search_text(const CapacityReport& report) {
   std::string text;
   if (report.reduction) {
-    text = fmt::format("Each run of the search was {}, without faults. ", report.reduction->text());
+    text = fmt::format("The search used {}, without faults. ", planning::runs_of(report.reduction));
   } else if (!report.slice.empty()) {
     text = fmt::format("Each run of the search was {} of the system. ", report.slice);
   } else if (std::ranges::any_of(report.answer.trials,
@@ -267,6 +271,19 @@ std::string empty_caches_text(const CapacityReport& report) {
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
+/// Leaves out the loads that arithmetic has judged.
+void add_curve(const CapacityReport& report, Findings& answer) {
+  const CapacityAnswer& found = report.answer;
+  auto points = collected(found.trials, [](const auto& one) { return one.second.point; });
+  std::erase_if(points, [](const planning::LoadPoint& one) { return one.row.measures.empty(); });
+  answer.add(latency_charts(points,
+                            found.parameter,
+                            report.load()
+                                ? std::vector<html::Chart::Limit>{{"handles", *report.load(), true}}
+                                : std::vector<html::Chart::Limit>()));
+  answer.add(latency_table(points, found.parameter), Findings::Shown::kInDocuments);
+}
+
 /// The command that shows the whole system at the largest load that certainly meets the objectives.
 std::string check_text(const CapacityReport& report, const LoadRequest& scenario) {
   const std::vector<std::string> load = report.answer.parameter.settings(*report.load());
@@ -289,7 +306,7 @@ std::optional<double> load_with_reserve(const CapacityReport& report) {
 }
 
 std::optional<double> advised_load(const CapacityReport& report) {
-  const std::optional<double> advised = report.answer.advised_load();
+  const std::optional<double> advised = report.advised_load();
   return advised < load_with_reserve(report) ? advised : std::nullopt;
 }
 
@@ -341,6 +358,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   const CapacityAnswer& found = report.answer;
   const std::string missed = breaks_first_text(report);
   Findings answer;
+  answer.say(advised_load_text(report));
   if (const std::string conditions = conditions_text(report.conditions);
       !conditions.empty() && report.load()) {
     answer.say(
@@ -349,9 +367,14 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
                     found.text(load_with_reserve(report).value_or(0)),
                     report.conditions.reserve > 0 ? " The next figures include the reserve." : ""));
   }
-  answer.say(capacity_headline(report));
+  if (advised_load(report)) {
+    answer.claim(capacity_headline(report));
+  } else {
+    answer.say(capacity_headline(report));
+  }
   if (!report.stop_reason.empty()) {
     answer.say(progress_text(found));
+    add_curve(report, answer);
     answer.note(effort_text(report.effort) + ".");
     return answer;
   }
@@ -362,17 +385,10 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   if (const auto* const first = found.first_missed(); first != nullptr && !found.capacity.load) {
     answer.say(why_not_text(first->second.shortfall));
   }
-  answer.say(bottleneck_text(found));
-  answer.say(advised_load_text(report));
+  answer.say(bottleneck_text(report));
   answer.say(empty_caches_text(report));
-  answer.add(limits_table(found));
-  const auto points = collected(found.trials, [](const auto& one) { return one.second.point; });
-  answer.add(latency_charts(points,
-                            found.parameter,
-                            report.load()
-                                ? std::vector<html::Chart::Limit>{{"handles", *report.load(), true}}
-                                : std::vector<html::Chart::Limit>()));
-  answer.add(latency_table(points, found.parameter), Findings::Shown::kInDocuments);
+  answer.add(limits_table(report));
+  add_curve(report, answer);
   if (!report.conditions.survive.empty()) {
     answer.note(std::string(kBusiestDie) + " The tables are those of runs without a failure.");
   }
@@ -382,6 +398,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   if (!report.has_own_objectives) {
     answer.note("The scenario has no objectives: less than 1% of the requests may fail.");
   }
+  answer.note(advised_load(report) ? kWhyAdvisedUse : "");
   answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(settled_text(report.settled));
   answer.note(search_text(report));

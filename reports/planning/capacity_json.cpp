@@ -11,13 +11,12 @@ namespace napkin::reports {
 
 Json json_of(const planning::CapacityReport& report) {
   const planning::CapacityAnswer& answer = report.answer;
-  const Json::Array parts =
-      collected(answer.limits(), [](const planning::PartLimit& limit) -> Json {
-        return Json::Object{{"busy", limit.busy},
-                            {"forecast", limit.forecast},
-                            {"full_at", limit.full_at},
-                            {"name", limit.name()}};
-      });
+  const Json::Array parts = collected(report.limits, [](const planning::PartLimit& limit) -> Json {
+    return Json::Object{{"busy", limit.busy},
+                        {"forecast", limit.forecast},
+                        {"full_at", limit.full_at},
+                        {"name", limit.name()}};
+  });
   Json::Object units{{"busy", "ratio"}, {"forecast", "ratio"}};
   for (const char* const name : {"advised_load",
                                  "asked",
@@ -38,6 +37,7 @@ Json json_of(const planning::CapacityReport& report) {
   });
   Json::Object document{{"advised_load", advised_load(report)},
                         {"asked", report.wanted},
+                        {"best_so_far", guess_json(report.best_so_far)},
                         {"breaks_first", breaks_first_text(report)},
                         {"complete", report.stop_reason.empty()},
                         {"empty_caches",

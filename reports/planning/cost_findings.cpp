@@ -60,7 +60,7 @@ std::string headline(const CostReport& search) {
   const std::vector<const Configuration*> found = search.found();
   const Configuration* const cheapest = cheapest_of(found);
   if (!search.stop_reason.empty()) {
-    return stopped_text(search.stop_reason);
+    return stopped_text(search.stop_reason, search.best_so_far, search.currency);
   }
   if (const Configuration* const unpriced = search.unranked()) {
     return fmt::format(
@@ -236,7 +236,6 @@ Findings findings_of(const CostReport& report) {
                                             : nullptr;
   Findings answer;
   answer.say(headline(report));
-  answer.say(guess_text(report.best_so_far, report.currency));
   const auto last = std::ranges::find(report.configurations.rbegin(),
                                       report.configurations.rend(),
                                       State::kMissed,
@@ -259,6 +258,10 @@ Findings findings_of(const CostReport& report) {
       answer.note(note);
     }
   }
+  const auto is_of_slice = [cheapest](const Configuration& one) {
+    return one.is_of_slice && one.state != State::kMet && cheapest != nullptr && &one < cheapest;
+  };
+  answer.note(std::ranges::any_of(report.configurations, is_of_slice) ? kRuledOutOnSlice : "");
   answer.note(report.conditions.survive.empty() ? "" : kBusiestDie);
   answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(states_text(report) + ". " + effort_text(report.effort) + ".");

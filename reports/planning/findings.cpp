@@ -76,7 +76,8 @@ void Findings::add(Kind kind, const std::string& text, Shown shown) {
 
 void Findings::qualify(const std::string& clause) {
   if (!clause.empty() && !parts_.empty()) {
-    parts_.front().text += " However, " + clause + ".";
+    Part* const claim = find_in(parts_, true, &Part::is_claim);
+    (claim != nullptr ? *claim : parts_.front()).text += " However, " + clause + ".";
   }
 }
 

@@ -23,7 +23,10 @@ class Findings {
   /// Puts a sentence before all others.
   void say_first(const std::string& text) { parts_.insert(parts_.begin(), Part{.text = text}); }
 
-  /// Adds a doubt to the first sentence; an empty one adds nothing.
+  /// Adds the sentence that says what the runs prove, if that is not the first one.
+  void claim(const std::string& text) { parts_.push_back({.text = text, .is_claim = true}); }
+
+  /// Adds a doubt to that sentence, or else to the first one; an empty one adds nothing.
   void qualify(const std::string& clause);
 
   /// Adds a sentence in small print.
@@ -74,6 +77,7 @@ class Findings {
     std::vector<html::Chart> charts{};
     Shown shown = Shown::kEverywhere;
     std::string markup{};  ///< of a picture, whose text is for Mermaid
+    bool is_claim = false;
   };
 
   [[nodiscard]] static std::string markup_of(const Part& part, bool is_in_first_section);

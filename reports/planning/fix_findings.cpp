@@ -32,7 +32,7 @@ std::string fix_headline(const planning::FixReport& report) {
                        report.stop_reason);
   }
   if (!report.stop_reason.empty()) {
-    return stopped_text(report.stop_reason);
+    return stopped_text(report.stop_reason, report.best_so_far, report.prices.currency());
   }
   if (report.before == Verdict::kMet) {
     return "Nothing to fix: the system sustains the load" +
@@ -93,7 +93,6 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
                                                              : "Inconclusive without a change:",
                            trouble));
   }
-  answer.say(guess_text(report.best_so_far, report.prices.currency()));
   answer.say(report.before == Verdict::kMissed ? why_not_text(report.shortfall, false) : "");
   for (const planning::LostPart& part : report.advice.lost) {
     answer.say(lost_part_text(part, report.shortfall.broken ? &*report.shortfall.broken : nullptr));
@@ -109,7 +108,7 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   }
   if (!report.advice.remedies.empty()) {
     answer.note(
-        "A longer run with another seed has confirmed each fix. Costs are without data transfer.");
+        "A further run with another seed has confirmed each fix. Costs are without data transfer.");
   }
   answer.note(effort_text(report.effort) + ".");
   if (!report.advice.remedies.empty()) {

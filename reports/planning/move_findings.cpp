@@ -157,12 +157,7 @@ std::string recommended_text(const MoveReport& report, const CopyTrial& written)
   const TimelineMove& move = report.move;
   std::string text;
   if (const std::optional<CopyTrial>& rate = report.recommended) {
-    text = move.method != nullptr && move.method->throttle.empty() && !report.too_fast &&
-                   written.is_held_back
-               ? fmt::format("With a margin of {:.0f}% on the rate, it {}. ",
-                             100 * (1 - planning::kShareOfFastest),
-                             copy_length_text(report, *rate))
-           : std::isfinite(report.seconds_with(*rate))
+    text = std::isfinite(report.seconds_with(*rate))
                ? fmt::format("For a margin of {:.0f}%, plan with {}/s{}, which {} (--set '{}'). ",
                              100 * (1 - planning::kShareOfFastest),
                              volume_text(rate->rate),

@@ -14,6 +14,7 @@
 #include "planning/cost/price_sources.h"
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/plan_charts.h"
+#include "reports/planning/plan_decision.h"
 #include "reports/planning/search_text.h"
 #include "reports/planning/whole_plan_findings.h"
 #include "sim/base/numbers.h"
@@ -74,7 +75,7 @@ Table assumptions_table(const planning::WholePlan& plan) {
 
 void add_effects(const planning::WholePlan& plan, Findings& findings) {
   if (plan.effects.empty()) {
-    findings.say(plan.steps.empty()
+    findings.say(plan.steps.empty() || !plan.stop_reason.empty()
                      ? ""
                      : "No input has a range, such as 6% (4% to 8%), so the plan cannot say which "
                        "one matters most.");
@@ -126,10 +127,11 @@ Json month_json(const planning::WholePlan& plan, std::size_t index) {
       {"peak", demand.peak}};
 }
 
+Json change_json(const planning::StepChange& one) {
+  return Json::Object{{"from", one.from}, {"path", one.path}, {"to", one.to}};
+}
+
 Json step_json(const planning::WholePlan& plan, const planning::PlanStep& step) {
-  const auto change = [](const planning::StepChange& one) -> Json {
-    return Json::Object{{"from", one.from}, {"path", one.path}, {"to", one.to}};
-  };
   const auto resharding = [](const planning::Resharding& one) -> Json {
     return Json::Object{{"component", one.component},
                         {"from", one.from},
@@ -137,7 +139,7 @@ Json step_json(const planning::WholePlan& plan, const planning::PlanStep& step) 
                         {"seconds", one.seconds()},
                         {"to", one.to}};
   };
-  return Json::Object{{"changes", collected(step.changes, change)},
+  return Json::Object{{"changes", collected(step.changes, change_json)},
                       {"confirmed_load", step.confirmed_load},
                       {"doubt", step.doubt ? Json(trouble_text(*step.doubt)) : Json()},
                       {"extra_cost", step.extra_dollars * plan.currency.per_dollar},
@@ -210,6 +212,7 @@ Json json_of(const planning::WholePlan& plan) {
   };
   Json::Object document{
       {"availability", collected(plan.availability, availability_fields)},
+      {"best_so_far", guess_json(plan.best_so_far)},
       {"bills", collected(plan.bills, bill_json)},
       {"complete", plan.stop_reason.empty()},
       {"curve", collected(plan.curve, point)},
@@ -224,6 +227,15 @@ Json json_of(const planning::WholePlan& plan) {
       {"tried", collected(plan.tried, trial)},
       {"uncertain", collected(plan.effects, effect)},
       {"verdict", to_string(plan.verdict())}};
+  if (const std::optional<planning::Alternative>& other = plan.alternative) {
+    document["alternative"] =
+        Json::Object{{"changes", collected(other->changes, change_json)},
+                     {"extra_cost", other->extra_dollars * plan.currency.per_dollar}};
+  }
+  if (const std::optional<planning::ResourceUse>& sign = plan.sign) {
+    document["sign"] =
+        Json::Object{{"level", sign->level}, {"month", sign->month}, {"name", sign->name}};
+  }
   if (plan.dead_end) {
     document["dead_end"] = Json::Object{{"limit", limit_text(plan.dead_end->limit)},
                                         {"month", plan.dead_end->month},

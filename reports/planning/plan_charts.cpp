@@ -144,7 +144,7 @@ Table latency_table(const std::vector<LoadPoint>& points, const LoadParameter& p
     }
     return row;
   };
-  return sweep_table(collected(points, row_of), joined<std::string>({"load"}, objectives));
+  return sweep_table(collected(points, row_of), {"load"}, objectives);
 }
 
 std::vector<Chart> sweep_charts(const std::vector<planning::SweepRow>& rows,

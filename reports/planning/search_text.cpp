@@ -95,25 +95,41 @@ std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice)
             (with_advice && run.bottleneck && run.bottleneck->overload
                  ? remedy_text(run, *run.bottleneck)
                  : "");
+    if (const auto& limit = run.bottleneck; !with_advice && limit && !limit->symptom.empty()) {
+      text += fmt::format(
+          " The cause is {}, which is {} busy.", limit->component, whole_percent(limit->level));
+    }
   }
   return text;
 }
 
 std::string guess_text(const std::optional<planning::Guess>& guess, const Currency& currency) {
-  return !guess ? ""
-                : fmt::format("{}, {}: {}{}, at {} a month for machines and storage.",
-                              guess->is_confirmed ? "Confirmed" : "Unconfirmed",
-                              guess->has_run ? "the best so far" : "by arithmetic",
-                              guess->settings.empty() ? "today's fleet" : "",
-                              fmt::join(guess->settings, ", "),
-                              money(guess->dollars, currency));
+  if (!guess) {
+    return "";
+  }
+  return fmt::format("{}, {}: {}.",
+                     guess->is_confirmed ? "Confirmed" : "Unconfirmed",
+                     !guess->runs.empty() ? "in " + guess->runs
+                     : guess->has_run     ? "the best so far"
+                                          : "by arithmetic",
+                     !guess->finding.empty()
+                         ? guess->finding
+                         : fmt::format("{}{}, at {} a month for machines and storage",
+                                       guess->settings.empty() ? "today's fleet" : "",
+                                       fmt::join(guess->settings, ", "),
+                                       money(guess->dollars, currency)));
 }
 
 Json guess_json(const std::optional<planning::Guess>& guess) {
   return !guess ? Json()
-                : Json(Json::Object{{"dollars_per_month", guess->dollars},
-                                    {"has_run", guess->has_run},
-                                    {"settings", guess->settings}});
+                : Json(Json::Object{
+                      {"dollars_per_month", guess->finding.empty() ? Json(guess->dollars) : Json()},
+                      {"events", guess->events},
+                      {"finding", guess->finding},
+                      {"has_run", guess->has_run},
+                      {"is_confirmed", guess->is_confirmed},
+                      {"runs", guess->runs},
+                      {"settings", guess->settings}});
 }
 
 void add_notices(const Notices& notices, Findings& answer) {
@@ -122,8 +138,11 @@ void add_notices(const Notices& notices, Findings& answer) {
   }
 }
 
-std::string stopped_text(const std::string& reason) {
-  return fmt::format("No result: the search was {}.", reason);
+std::string stopped_text(const std::string& reason,
+                         const std::optional<planning::Guess>& best,
+                         const Currency& currency) {
+  return best ? fmt::format("{} The search was {}.", guess_text(best, currency), reason)
+              : fmt::format("No result: the search was {}.", reason);
 }
 
 std::string money(double dollars, const Currency& currency) {

@@ -32,8 +32,10 @@ namespace napkin::reports {
 
 [[nodiscard]] Json guess_json(const std::optional<planning::Guess>& guess);
 
-/// "No result: the search was stopped by ...".
-[[nodiscard]] std::string stopped_text(const std::string& reason);
+/// The best answer so far, and "The search was stopped by ...". Without one: "No result: ...".
+[[nodiscard]] std::string stopped_text(const std::string& reason,
+                                       const std::optional<planning::Guess>& best = {},
+                                       const Currency& currency = {});
 
 /// "$1,234" or "1,135 EUR".
 [[nodiscard]] std::string money(double dollars, const Currency& currency);
@@ -64,6 +66,12 @@ namespace napkin::reports {
 
 inline constexpr const char* kBusiestDie =
     "Of each component, the busiest instance and the copies of its data died in turn.";
+
+inline constexpr const char* kWhyAdvisedUse =
+    "Above 70% busy, the predicted latency of real servers was mostly off by more than half.";
+
+inline constexpr const char* kRuledOutOnSlice =
+    "Cheaper fleets were ruled out on a slice of the system, where requests wait a little longer.";
 
 inline constexpr const char* kMovedPeaks =
     "The run of the scenario ends before the peak of its load, so these runs had that peak.";

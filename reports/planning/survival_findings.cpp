@@ -172,7 +172,7 @@ std::string survival_headline(const planning::SurvivalReport& report) {
                              report.question,
                              so_far,
                              report.stop_reason)
-               : stopped_text(report.stop_reason) +
+               : stopped_text(report.stop_reason, report.best_so_far) +
                      (report.cases.empty() ? "" : " " + so_far + ".");
   }
   const std::int64_t met = count(Verdict::kMet);
@@ -316,7 +316,8 @@ Json json_of(const planning::SurvivalReport& report) {
     return Json::Object{
         {"all", std::uint64_t{one.all}}, {"chosen", std::uint64_t{one.chosen}}, {"name", one.name}};
   });
-  return versioned({{"cases", cases},
+  return versioned({{"best_so_far", guess_json(report.best_so_far)},
+                    {"cases", cases},
                     {"settled", report.settled},
                     {"complete", report.stop_reason.empty()},
                     {"incomplete_reason", report.stop_reason},

@@ -1,6 +1,7 @@
 #include "reports/planning/sweep_table.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
@@ -73,7 +74,9 @@ Table::Cell verdict_cell(const SweepRow& row) {
 
 }  // namespace
 
-Table sweep_table(const std::vector<SweepRow>& rows, const std::vector<std::string>& headings) {
+Table sweep_table(const std::vector<SweepRow>& rows,
+                  const std::vector<std::string>& headings,
+                  const std::vector<std::string>& measured) {
   const std::vector<std::string> percentiles = percentiles_of(rows);
   std::vector<Table::Column> columns;
   columns.reserve(headings.size() + percentiles.size() + 2);
@@ -84,18 +87,22 @@ Table sweep_table(const std::vector<SweepRow>& rows, const std::vector<std::stri
   for (const std::string& measure : percentiles) {
     columns.push_back({printable(measure), Table::Align::kRight, 8, true});
   }
+  for (const std::string& heading : measured) {
+    columns.push_back({printable(heading), Table::Align::kRight, 8});
+  }
   columns.push_back({"busiest", Table::Align::kLeft, 8, true});
   Table table(std::move(columns));
   for (const SweepRow& row : rows) {
     std::vector<Table::Cell> cells;
     cells.reserve(row.values.size() + percentiles.size() + 2);
-    for (const std::string& value : row.values) {
-      cells.push_back({printable(value)});
-    }
+    const auto text = [](const std::string& value) { return Table::Cell{printable(value)}; };
+    const auto first_measured = row.values.end() - std::ssize(measured);
+    std::transform(row.values.begin(), first_measured, std::back_inserter(cells), text);
     cells.push_back(verdict_cell(row));
     for (const std::string& measure : percentiles) {
       cells.push_back({sweep_value_text(find_value(row, measure))});
     }
+    std::transform(first_measured, row.values.end(), std::back_inserter(cells), text);
     cells.push_back({printable(busiest_in(row))});
     table.add_row(std::move(cells));
     if (!row.trouble.empty()) {

@@ -8,14 +8,11 @@
 
 namespace napkin::reports {
 
-/// "web is 97% busy", "rows (disk space) needs ...".
-[[nodiscard]] std::string limit_text(const planning::Limit& limit);
-
 /// The step that has this month; null after a dead end.
 [[nodiscard]] const planning::PlanStep* step_in(const planning::WholePlan& plan,
                                                 std::int64_t month);
 
-/// The document of a plan. It begins with the decision in three sentences. `command` repeats it.
+/// The document of a plan. It begins with the decision. `command` repeats it.
 [[nodiscard]] Findings findings_of(const planning::WholePlan& plan, const std::string& command);
 
 }  // namespace napkin::reports

@@ -146,7 +146,11 @@ void add_instance_notes(Table& table, const ComponentResult& component) {
 
 // "shard[3].primary", with the resource name if the instance has several.
 std::string busiest_text(const BusiestInstance& busiest, const ComponentResult& component) {
-  std::string text = within_component(busiest.instance->address, component.name);
+  const std::string& role = busiest.instance->label;
+  std::string text = !busiest.resource->pool
+                         ? within_component(busiest.instance->address, component.name)
+                     : role.empty() ? "all"
+                                    : "each " + printable(role);
   if (text.empty() || busiest.instance->resources.size() > 1) {
     text += (text.empty() ? "" : " ") + printable(busiest.resource->name);
   }
@@ -160,7 +164,7 @@ std::vector<Table::Cell> component_row(const ComponentResult& component) {
   if (busiest.has_value()) {
     const ResourceResult& resource = *busiest->resource;
     row.push_back({busiest_text(*busiest, component)});
-    row.push_back({whole_percent(resource.utilisation)});
+    row.push_back({whole_percent(resource.lasting().utilisation)});
     row.push_back({with_prefix(resource.queue_mean)});
     row.push_back({with_prefix(static_cast<double>(resource.queue_maximum))});
   } else {

@@ -120,19 +120,20 @@ void slice(const LoadRequest& request,
     settings = joined(std::move(settings), further);
     read_into(loaded, request, settings, mistakes);
   };
-  const std::vector<Setting> parts =
-      slice_settings(loaded.plan, *read_slice(request.slice), diagnostics);
-  if (!diagnostics.empty()) {
-    return;
-  }
-  const std::vector<Diagnostic> popular = popular_keys(loaded.plan);
+  const ScenarioPlan whole = loaded.plan;
+  const std::int64_t parts = *read_slice(request.slice);
+  const std::vector<Diagnostic> popular = popular_keys(whole);
   Diagnostics outside;
-  apply(parts, outside);
+  apply(slice_settings(whole, parts), outside);
   std::vector<std::string> left_out;
   if (!outside.empty()) {
     apply(settings_without(loaded.plan, outside, left_out), diagnostics);
   }
   const Mark& mark = loaded.plan.root.mark();
+  if (diagnostics.empty()) {
+    loaded.plan.warnings.push_back(
+        {mark, 1, slice_text(whole, loaded.plan, parts), {}, NoticeCode::kSlice, request.slice});
+  }
   for (const std::string& one : left_out) {
     loaded.plan.warnings.push_back({mark, 1, "not in this slice: " + one, {}});
   }

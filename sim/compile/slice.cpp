@@ -2,17 +2,22 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/compile/region_spread.h"
 #include "sim/compile/written_component.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/steady_loads.h"
+#include "sim/model/system_model.h"
 #include "sim/random/math.h"
+#include "sim/spec/evidence_keys.h"
+#include "sim/spec/part_owner.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
@@ -22,29 +27,48 @@ namespace {
 /// From this number of instances on, a balancer finds an idle one about equally often.
 constexpr std::int64_t kFleetMin = 64;
 
+bool has_shards(const ComponentModel& component) {
+  const std::vector<InstanceStep>& steps = component.profile().instance_steps;
+  return !steps.empty() && steps.front().name == "shard";
+}
+
+/// The instances that a component needs for the copies of its data. A shard brings its own.
+std::int64_t copies_among_instances(const ComponentModel& component) {
+  return has_shards(component) || component.profile().are_instances_interchangeable
+             ? 1
+             : component.copies.value;
+}
+
 /// Collects the overrides for one component after the other.
 class Slicer {
  public:
-  Slicer(std::int64_t parts, Diagnostics& diagnostics) : parts_(parts), diagnostics_(diagnostics) {}
+  Slicer(const ScenarioPlan& plan, std::int64_t parts) : plan_(plan), model_(plan), parts_(parts) {}
 
-  void slice(const WrittenComponent& component) {
-    const ComponentKind& kind = *ComponentKinds::find(component.node.at("kind").text());
+  void slice(const WrittenComponent& written) {
+    const ComponentKind& kind = *ComponentKinds::find(written.node.at("kind").text());
     const KeyInfo* const count = kind.keys().find(count_key(kind));
-    if (count != nullptr && count->scaling == Scaling::kInstances &&
-        !component.node.at("regions").entries().empty()) {
-      common_ = 1;
-      indivisible_.push_back(fmt::format("{} has its {} by region",
-                                         component.path.substr(component.path.rfind('.') + 1),
-                                         count->name));
-      return;
+    component_ = component_at(written.path);
+    spread_key_ = count != nullptr && count->scaling == Scaling::kInstances &&
+                          !written.node.at("regions").entries().empty()
+                      ? count
+                      : nullptr;
+    if (spread_key_ != nullptr) {
+      for (const NodeEntry& region : written.node.at("regions").entries()) {
+        if (const auto own =
+                number_at(written.node.at("regions"), region.key, QuantityKind::kCount)) {
+          divide_instances(written.path + ".regions." + region.key, own->whole);
+        }
+      }
     }
-    slice_map(kind.keys(), component.path, component.node);
+    slice_map(kind.keys(), written.path, written.node);
   }
 
   /// All instances share the machines and the links between regions.
-  void slice_shared(const ScenarioKeys& keys) {
+  void slice_shared() {
+    const ScenarioKeys& keys = plan_.keys;
     for (const auto& [name, machines] : keys.machines) {
-      divide_instances("machines." + name, "count", machines.count);
+      component_ = component_at("machines." + name);
+      divide_instances("machines." + name + ".count", machines.count);
     }
     for (std::size_t index = 0; index < keys.links.size(); ++index) {
       if (const std::optional<double> bandwidth = keys.links[index].line.bandwidth) {
@@ -55,27 +79,46 @@ class Slicer {
     }
   }
 
-  /// Reports the numbers of instances that cannot be divided.
-  [[nodiscard]] std::vector<Setting> take(const Node& components) && {
-    if (common_ % parts_ == 0) {
-      return std::move(settings_);
+  [[nodiscard]] std::vector<Setting> take() && {
+    for (const Division& one : divisions_) {
+      settings_.push_back({one.path, std::to_string(is_even_ ? one.even : one.rounded)});
     }
-    std::vector<std::string> possible;
-    for (std::int64_t parts = 2; parts <= std::min<std::int64_t>(common_, 1000); ++parts) {
-      if (common_ % parts == 0) {
-        possible.push_back(fmt::format("1/{}", parts));
+    for (const ComponentModel& fleet : model_.components()) {
+      if (const Control* const scaler = autoscaler_of(plan_, fleet.name())) {
+        divide_bounds(*scaler, fleet);
       }
     }
-    diagnostics_.error(components,
-                       fmt::format("1/{} does not divide all numbers of instances: {}",
-                                   parts_,
-                                   fmt::join(indivisible_, ", ")),
-                       possible.empty() ? "this system has no slices"
-                                        : fmt::format("use {}", fmt::join(possible, ", ")));
-    return {};
+    return std::move(settings_);
   }
 
  private:
+  /// The value of a key if the slice divides all numbers of instances, and its value otherwise.
+  struct Division {
+    std::string path;
+    std::int64_t even = 0;
+    std::int64_t rounded = 0;
+  };
+
+  [[nodiscard]] const ComponentModel* component_at(const std::string& path) const {
+    const auto found = std::ranges::find_if(
+        model_.components(),
+        [&path](const ComponentModel& one) { return one.part->path == path || one.key == path; });
+    return found == model_.components().end() ? nullptr : &*found;
+  }
+
+  void divide_bounds(const Control& scaler, const ComponentModel& fleet) {
+    const ScenarioPlan::Part* const part = plan_.find_part(scaler.name);
+    for (const auto& [key, bound] : {std::pair("from", scaler.from), std::pair("to", scaler.to)}) {
+      if (part != nullptr && part->node.at(key)) {
+        const auto whole = static_cast<std::int64_t>(bound);
+        settings_.push_back(
+            {part->path + "." + key,
+             std::to_string(is_even_ ? (whole + parts_ - 1) / parts_
+                                     : instances_in_slice(plan_, fleet, whole, parts_))});
+      }
+    }
+  }
+
   /// Scales each key of a map as it declares, also in nested maps and lists.
   void slice_map(const DeclarationInfo& keys, const std::string& path, const Node& map) {
     for (const KeyInfo& key : keys.keys) {
@@ -85,10 +128,10 @@ class Slicer {
       const std::string below = fmt::format("{}.{}", path, name);
       switch (key.scaling) {
         case Scaling::kInstances:
-          divide_instances(
-              path,
-              name,
-              number_at(map, name, QuantityKind::kCount).value_or(default_of(key)).whole);
+          if (&key != spread_key_) {
+            divide_instances(
+                below, number_at(map, name, QuantityKind::kCount).value_or(default_of(key)).whole);
+          }
           break;
         case Scaling::kAmount:
           divide_amount(path, map, name);
@@ -132,28 +175,35 @@ class Slicer {
     return *parse_quantity(key.default_text.value_or("1"), key.value.unit);
   }
 
-  void divide_instances(const std::string& path, std::string_view key, std::int64_t count) {
-    common_ = std::gcd(common_, count);
-    if (count % parts_ != 0) {
-      indivisible_.push_back(
-          fmt::format("{} has {} {}", path.substr(path.rfind('.') + 1), count, key));
-    }
-    settings_.push_back({fmt::format("{}.{}", path, key), std::to_string(count / parts_)});
+  void divide_instances(const std::string& path, std::int64_t count) {
+    const std::int64_t even = count / parts_;
+    const bool has_room = component_ == nullptr || even >= copies_among_instances(*component_);
+    is_even_ = is_even_ && count % parts_ == 0 && has_room;
+    divisions_.push_back({path,
+                          even,
+                          component_ == nullptr
+                              ? (count + parts_ - 1) / parts_
+                              : instances_in_slice(plan_, *component_, count, parts_)});
   }
 
   /// At least 1, so that a limit stays a limit.
   void divide_amount(const std::string& path, const Node& map, std::string_view key) {
     if (const auto amount = number_at(map, key, QuantityKind::kCount)) {
       const std::int64_t part = std::max<std::int64_t>(1, amount->whole / parts_);
-      settings_.push_back({fmt::format("{}.{}", path, key), std::to_string(part)});
+      divisions_.push_back({fmt::format("{}.{}", path, key),
+                            part,
+                            std::max(part, (amount->whole + parts_ - 1) / parts_)});
     }
   }
 
+  const ScenarioPlan& plan_;
+  SystemModel model_;
   std::int64_t parts_;
-  Diagnostics& diagnostics_;
+  const ComponentModel* component_ = nullptr;  // whose keys are read
+  const KeyInfo* spread_key_ = nullptr;        // its count, if its regions have the numbers
   std::vector<Setting> settings_;
-  std::int64_t common_ = 0;  // the greatest common divisor of all numbers of instances
-  std::vector<std::string> indivisible_;
+  std::vector<Division> divisions_;
+  bool is_even_ = true;
 };
 
 bool contains(const Node& node, const Mark& mark) {
@@ -218,7 +268,9 @@ std::vector<Diagnostic> popular_keys(const ScenarioPlan& whole) {
                          fmt::format("one key gets {:.3g}% of these requests; a slice divides its "
                                      "load, and the whole system cannot",
                                      100 * share),
-                         "remove --slice"});
+                         "remove --slice",
+                         NoticeCode::kUnjudged,
+                         "the most popular key"});
       }
     }
   }
@@ -231,15 +283,53 @@ std::optional<std::int64_t> read_slice(std::string_view text) {
   return has_one && parts.value_or(0) >= 2 ? parts : std::nullopt;
 }
 
-std::vector<Setting> slice_settings(const ScenarioPlan& plan,
-                                    std::int64_t parts,
-                                    Diagnostics& diagnostics) {
-  Slicer slicer(parts, diagnostics);
+std::int64_t instances_in_slice(const ScenarioPlan& plan,
+                                const ComponentModel& component,
+                                std::int64_t instances,
+                                std::int64_t parts) {
+  constexpr std::int64_t kFewest = 3;
+  const std::int64_t share = (instances + parts - 1) / parts;
+  if (has_shards(component)) {
+    return share;
+  }
+  const std::int64_t zones = plan.regions[component.part->region].keys.zones;
+  const std::int64_t least = std::max({share, kFewest, copies_among_instances(component)});
+  return std::min(instances, (least + zones - 1) / zones * zones);
+}
+
+std::vector<Setting> slice_settings(const ScenarioPlan& plan, std::int64_t parts) {
+  Slicer slicer(plan, parts);
   for (const WrittenComponent& component : written_components(plan)) {
     slicer.slice(component);
   }
-  slicer.slice_shared(plan.keys);
-  return std::move(slicer).take(plan.root.at("components"));
+  slicer.slice_shared();
+  return std::move(slicer).take();
+}
+
+std::string slice_text(const ScenarioPlan& whole, const ScenarioPlan& slice, std::int64_t parts) {
+  constexpr double kClearlyLess = 0.9;
+  const auto rate = [](double load) { return reports::with_unit(load, "1/s"); };
+  const Traffic traffic(whole);
+  std::string text = fmt::format("This is a slice: 1/{} of the system", parts);
+  if (const double load = requests_of_users(whole); load > 0) {
+    text += ". The whole system gets " + rate(load);
+    for (const auto& [resource, times] : first_full(traffic, 1)) {
+      text += fmt::format(", and by arithmetic {} is full at {}",
+                          resource.name,
+                          rate(reports::two_digits(times * load)));
+    }
+  }
+  const std::vector<ForecastLoad> own = forecast_loads(Traffic(slice));
+  std::vector<std::string> idler;
+  for (const ForecastLoad& load : forecast_loads(traffic)) {
+    const auto same = std::ranges::find(own, load.name(), &ForecastLoad::name);
+    if (same != own.end() && same->load < kClearlyLess * load.load) {
+      add_once(idler, load.part->name);
+    }
+  }
+  return idler.empty()
+             ? text
+             : fmt::format("{}. The slice has spare servers in {}", text, fmt::join(idler, ", "));
 }
 
 std::vector<Setting> settings_without(const ScenarioPlan& slice,

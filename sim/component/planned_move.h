@@ -19,6 +19,7 @@ struct MoveCause {
   bool replaces = false;        ///< a new server takes the place of another one
   bool is_of_one_part = false;  ///< such as one shard
   double stated_bytes = 0;      ///< see Profile
+  std::string region{};  ///< of the added or removed instances; empty: the regions take turns
 };
 
 /// The counts that moves change, by their keys: shards, replicas, nodes.

@@ -7,7 +7,8 @@
 #include <optional>     // optional
 #include <string>       // string
 #include <string_view>  // string_view
-#include <vector>       // vector
+#include <utility>
+#include <vector>  // vector
 
 #include "sim/base/quantity.h"
 #include "sim/component/call_reference.h"
@@ -254,6 +255,9 @@ struct Profile {
   std::vector<NumberUse> number_uses{};
   std::vector<Source> sources{};
   std::vector<Servers> servers{};  ///< those with a limit; empty: none
+  /// The copies of each key in each region, if the scenario places them. The pieces of a `Work` go
+  /// to different copies, and to those in the region of the caller first.
+  std::vector<std::pair<std::string, std::int64_t>> copies_by_region{};
   /// Callers choose any instance, so a smaller fleet has an idle instance less often.
   bool are_instances_interchangeable = false;
   std::int64_t shards = 0;  ///< that a call to all shards reaches; 0: it takes no such call

@@ -15,6 +15,11 @@ int severity(Verdict verdict) {
   return verdict == Verdict::kMissed ? 0 : verdict == Verdict::kInconclusive ? 1 : 2;
 }
 
+bool is_busier(const ResourceResult& one, const ResourceResult& other) {
+  return std::pair(one.lasting().utilisation, one.utilisation) >
+         std::pair(other.lasting().utilisation, other.utilisation);
+}
+
 }  // namespace
 
 std::optional<double> used_of_limit(const ExpectationResult& objective) {
@@ -50,7 +55,7 @@ std::optional<BusiestInstance> busiest_instance(const ComponentResult& component
   std::optional<BusiestInstance> found;
   for (const InstanceResult& instance : component.instances) {
     const ResourceResult* resource = instance.busiest_resource();
-    if (resource != nullptr && (!found || resource->utilisation > found->resource->utilisation)) {
+    if (resource != nullptr && (!found || is_busier(*resource, *found->resource))) {
       found = {&instance, resource};
     }
   }
@@ -102,14 +107,12 @@ double level_of(const RunResult& result, const ResourceResult& resource) {
   if (const std::optional<Phase> full = is_covered ? std::nullopt : hidden_phase(resource)) {
     return std::max(peak_of(resource), std::min(load_in(resource, *full).use, 1.0));
   }
-  return result.steady || is_covered ? resource.utilisation : peak_of(resource);
+  return result.steady || is_covered ? resource.lasting().utilisation : peak_of(resource);
 }
 
 double taken_share(const ResourceResult& resource) {
-  return resource.name == "cores"
-             ? std::clamp(
-                   resource.demand, resource.utilisation, std::max(resource.utilisation, 1.0))
-             : resource.utilisation;
+  const auto [use, demand] = resource.lasting();
+  return resource.name == "cores" ? std::clamp(demand, use, std::max(use, 1.0)) : use;
 }
 
 std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component) {
@@ -117,7 +120,7 @@ std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component
   for (const InstanceResult& instance : component.instances) {
     for (const ResourceResult& resource : instance.resources) {
       if (resource.role == ResourceRole::kHardware &&
-          (!found || resource.utilisation > found->resource->utilisation)) {
+          (!found || is_busier(resource, *found->resource))) {
         found = {&instance, &resource};
       }
     }

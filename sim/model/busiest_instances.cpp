@@ -15,6 +15,43 @@ namespace {
 /// A smaller difference from the mean gets no line.
 constexpr double kClearlyBusier = 1.05;
 
+/// Calls `add` with each operation of a part, a region of its callers, and their requests a second.
+template <class Add>
+void for_each_caller(const Traffic& traffic, const ScenarioPlan::Part& part, Add add) {
+  const auto add_own = [&](std::size_t operation, std::size_t region, double requests) {
+    if (const Traffic::Operation& called = traffic.operations()[operation]; called.part == &part) {
+      add(*called.profile, region, requests);
+    }
+  };
+  for (const Traffic::Source& source : traffic.sources()) {
+    add_own(source.callee, source.part->region, source.per_second);
+  }
+  for (const Traffic::Operation& caller : traffic.operations()) {
+    for (const Traffic::Callee& callee : caller.callees) {
+      add_own(callee.operation, callee.region, caller.requests * callee.calls);
+    }
+  }
+}
+
+/// The forecast for the cores in one region, if they are clearly busier than the mean.
+void add_region(const ForecastLoad& all,
+                const std::string& region,
+                double requests,
+                double seconds,
+                double cores,
+                std::vector<ResourceForecast>& busier) {
+  if (cores > 0 && seconds / cores > kClearlyBusier * all.load) {
+    busier.push_back({all.name() + " in " + region,
+                      seconds / cores,
+                      requests,
+                      1e9 * seconds / requests,
+                      cores,
+                      all.part,
+                      "cores",
+                      all.bound});
+  }
+}
+
 /// Callers read from the replicas of their own region, and the region of the primary has one less.
 std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const ForecastLoad& all) {
   const ScenarioPlan::Part& part = *all.part;
@@ -24,24 +61,16 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
   }
   std::map<std::size_t, ResourceForecast> regions;
   double read_seconds = 0;
-  const auto add = [&](std::size_t operation, std::size_t region, double reads) {
-    const Traffic::Operation& called = traffic.operations()[operation];
-    for (const Profile::Work& work : called.profile->works) {
-      if (called.part == &part && work.servers == group && !work.in_order) {
-        regions[region].requests_per_second += reads;
-        regions[region].load += reads * work.time.mean() / 1e9;
-        read_seconds += reads * work.time.mean() / 1e9;
-      }
-    }
-  };
-  for (const Traffic::Source& source : traffic.sources()) {
-    add(source.callee, source.part->region, source.per_second);
-  }
-  for (const Traffic::Operation& caller : traffic.operations()) {
-    for (const Traffic::Callee& callee : caller.callees) {
-      add(callee.operation, callee.region, caller.requests * callee.calls);
-    }
-  }
+  for_each_caller(
+      traffic, part, [&](const Profile::Operation& called, std::size_t region, double reads) {
+        for (const Profile::Work& work : called.works) {
+          if (work.servers == group && !work.in_order) {
+            regions[region].requests_per_second += reads;
+            regions[region].load += reads * work.time.mean() / 1e9;
+            read_seconds += reads * work.time.mean() / 1e9;
+          }
+        }
+      });
   std::vector<ResourceForecast> busier;
   for (auto& [region, own] : regions) {
     const double share =
@@ -49,16 +78,65 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
         static_cast<double>(part.spread.size() - 1);
     const double seconds = own.load + share * (all.work_seconds_per_second - read_seconds);
     const double cores = share * static_cast<double>(all.cores()) * all.servers->speed;
-    if (cores > 0 && seconds / cores > kClearlyBusier * all.load) {
-      busier.push_back({all.name() + " in " + traffic.plan().regions[region].name,
-                        seconds / cores,
-                        own.requests_per_second,
-                        1e9 * seconds / own.requests_per_second,
-                        cores,
-                        all.part,
-                        "cores",
-                        all.bound});
+    add_region(
+        all, traffic.plan().regions[region].name, own.requests_per_second, seconds, cores, busier);
+  }
+  return busier;
+}
+
+/// The instances of a part in a region, after the changes of the traffic.
+double instances_in(const Traffic& traffic, const ForecastLoad& all, std::size_t region) {
+  const std::vector<std::size_t>& spread = all.part->spread;
+  const double share =
+      static_cast<double>(std::ranges::count(spread, region)) / static_cast<double>(spread.size());
+  std::int64_t spread_evenly = all.instances;
+  std::int64_t own = 0;
+  if (const FleetSize* const size = traffic.given_size(*all.part)) {
+    for (const auto& [name, added] : size->added_in) {
+      spread_evenly -= added;
+      own += name == traffic.plan().regions[region].name ? added : 0;
     }
+  }
+  return share * static_cast<double>(spread_evenly) + static_cast<double>(own);
+}
+
+/// A request uses the copies of its own region first, and those of the others evenly.
+std::vector<ResourceForecast> copies_by_region(const Traffic& traffic, const ForecastLoad& all) {
+  const auto& placed = all.part->plan.profile.copies_by_region;
+  const std::vector<ScenarioPlan::Region>& regions = traffic.plan().regions;
+  if (placed.empty() || all.part->spread.size() < 2 || all.in_order) {
+    return {};
+  }
+  std::vector<double> copies(regions.size());
+  double total = 0;
+  for (std::size_t region = 0; region < regions.size(); ++region) {
+    for (const auto& [name, count] : placed) {
+      copies[region] += name == regions[region].name ? static_cast<double>(count) : 0;
+    }
+    total += copies[region];
+  }
+  std::vector<ResourceForecast> busier;
+  for (std::size_t region = 0; region < regions.size(); ++region) {
+    double requests = 0;
+    double seconds = 0;
+    const auto add = [&](const Profile::Operation& called, std::size_t from, double rate) {
+      for (const Profile::Work& work : called.works) {
+        const double near = std::min(work.times, copies[from]);
+        const double pieces = from == region ? near
+                                             : (work.times - near) * copies[region] /
+                                                   std::max(total - copies[from], 1.0);
+        requests += pieces > 0 ? rate : 0;
+        seconds += rate * pieces * work.time.mean() / 1e9;
+      }
+    };
+    for_each_caller(traffic, *all.part, add);
+    const double each = static_cast<double>(all.each) * all.servers->speed;
+    add_region(all,
+               regions[region].name,
+               requests,
+               seconds,
+               each * instances_in(traffic, all, region),
+               busier);
   }
   return busier;
 }
@@ -103,7 +181,8 @@ double concentrated_share(const Traffic& traffic,
 std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
                                                const KeyFlows& flows,
                                                const ForecastLoad& all) {
-  std::vector<ResourceForecast> busier = replicas_by_region(traffic, all);
+  std::vector<ResourceForecast> busier =
+      joined(replicas_by_region(traffic, all), copies_by_region(traffic, all));
   const auto instances = static_cast<double>(all.instances);
   if (instances < 2 || all.in_order || all.requests_per_second >= Traffic::kEndless) {
     return busier;

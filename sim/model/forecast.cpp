@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/spec/part_owner.h"
 
@@ -90,6 +91,11 @@ class CircleSearch {
 
 }  // namespace
 
+std::string in_digits(double value, int digits) {
+  return value < 1000 ? fmt::format("{:.{}g}", value, digits)
+                      : fmt::format("{:.0f}", round_to_digits(value, digits));
+}
+
 std::string ForecastLoad::name() const {
   if (in_order) {
     return "the log of " + part->name;
@@ -102,16 +108,15 @@ std::string ForecastLoad::in_words() const {
     return fmt::format("load without limit at {}: a loop of calls multiplies the requests", name());
   }
   const double available = servers->speed * static_cast<double>(cores());
-  return fmt::format(
-      "load {:.3g} at {}: {:.4g} requests a second need {:.3g} cores, it has {:.3g}{}",
-      load,
-      name(),
-      requests_per_second,
-      work_seconds_per_second,
-      available,
-      in_order             ? " (a server applies one write after the other)"
-      : servers->speed < 1 ? fmt::format(" ({} vCPUs)", cores())
-                           : "");
+  return fmt::format("load {:.3g} at {}: {} requests a second need {} cores, it has {}{}",
+                     load,
+                     name(),
+                     in_digits(requests_per_second, 4),
+                     in_digits(work_seconds_per_second, 3),
+                     in_digits(available, 3),
+                     in_order             ? " (a server applies one write after the other)"
+                     : servers->speed < 1 ? fmt::format(" ({} vCPUs)", cores())
+                                          : "");
 }
 
 std::int64_t ForecastLoad::cores() const {

@@ -37,6 +37,9 @@ struct ForecastLoad {
   [[nodiscard]] std::string in_words() const;
 };
 
+/// A number with so many significant digits, and without an exponent if it is large.
+[[nodiscard]] std::string in_digits(double value, int digits);
+
 /// The load of all servers with a limit, in the order of the scenario. The plan must outlive it.
 [[nodiscard]] std::vector<ForecastLoad> forecast_loads(const Traffic& traffic);
 

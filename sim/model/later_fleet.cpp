@@ -4,10 +4,9 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "sim/base/ranges.h"
 #include "sim/model/autoscaling.h"
+#include "sim/model/survivors.h"
 #include "sim/model/system_model.h"
 #include "sim/model/timeline_moves.h"
 
@@ -60,6 +59,9 @@ FleetSizes sizes_at(const SystemModel& model, Time until) {
         size.instances = std::max(size.instances + shards * cause->added, shards);
         size.copies = is_of_each_shard ? size.instances / shards : size.copies;
       }
+      if (const auto cause = verb.move_at(*address); cause && !cause->region.empty()) {
+        size.added_in[cause->region] += cause->added;
+      }
       if (const std::int64_t cores = verb.parts_of(*address, "core"); cores > 0) {
         size.cores = cores;
       }
@@ -73,23 +75,6 @@ FleetSizes sizes_at(const SystemModel& model, Time until) {
 
 bool stops_servers(const TimelineEntry& entry) {
   return entry.kind->traits.harm == Harm::kStops && entry.when.at;
-}
-
-/// How many of a fleet these addresses name. Its servers go to the zones in turn.
-std::int64_t named_among(const ScenarioPlan& plan,
-                         const ScenarioPlan::Part& part,
-                         std::int64_t servers,
-                         const std::vector<std::string>& targets) {
-  const ScenarioPlan::Region& region = plan.regions[part.region];
-  std::int64_t named = 0;
-  for (std::int64_t index = 0; index < servers; ++index) {
-    const std::string zone = fmt::format("{}.zone[{}]", region.name, index % region.keys.zones);
-    const bool is_in_zone =
-        part.spread.empty() && part.machines.empty() && find_in(targets, zone) != nullptr;
-    named +=
-        is_in_zone || find_in(targets, fmt::format("{}[{}]", part.name, index)) != nullptr ? 1 : 0;
-  }
-  return named;
 }
 
 }  // namespace
@@ -125,9 +110,9 @@ std::vector<Survivors> survivors_of_timeline(const SystemModel& model) {
       }
       FleetSize size = whole.contains(fleet.name()) ? whole.at(fleet.name())
                                                     : FleetSize{.instances = fleet.instances};
-      if (const std::int64_t lost = named_among(plan, *fleet.part, size.instances, left.lost);
-          lost > 0 && lost < size.instances) {
-        size.instances -= lost;
+      if (const ServersLeft own = servers_left(plan, *fleet.part, size.instances, {left.lost});
+          own.lost > 0 && own.count() > 0) {
+        size.instances = own.count();
         left.sizes[fleet.name()] = size;
       }
     }

@@ -15,6 +15,8 @@ struct FleetSize {
   std::int64_t instances = 1;
   std::int64_t copies = 1;  ///< of its data
   std::int64_t cores = 0;   ///< of an instance; 0: as written
+  /// By the name of a region: the instances that the timeline has added there, or removed.
+  std::map<std::string, std::int64_t> added_in{};
 
   friend bool operator==(const FleetSize&, const FleetSize&) = default;
 };

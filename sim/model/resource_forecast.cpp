@@ -430,15 +430,13 @@ bool ResourceForecast::is_worth_telling() const {
 }
 
 std::string ResourceForecast::in_words() const {
-  return servers
-             ? servers->in_words()
-             : fmt::format(
-                   "load {:.3g} at {}: {:.4g} requests a second need {:.3g} at once, it has {:.3g}",
-                   load,
-                   name,
-                   requests_per_second,
-                   load * capacity,
-                   capacity);
+  return servers ? servers->in_words()
+                 : fmt::format("load {:.3g} at {}: {} requests a second need {} at once, it has {}",
+                               load,
+                               name,
+                               in_digits(requests_per_second, 4),
+                               in_digits(load * capacity, 3),
+                               in_digits(capacity, 3));
 }
 
 ResourceForecasts forecast_resources(const Traffic& traffic, const KeyFlows& flows) {

@@ -99,12 +99,12 @@ void add_headroom(const RunResult& result, const ResourceResult& resource, Bottl
   for (const OperationResult& operation : result.operations) {
     load += operation.time_spent.empty() || operation.in_background
                 ? 0
-                : result.per_second(operation.tally.arrived);
+                : result.per_second(operation.tally.finished());
     is_measurable = is_measurable && !operation.closed_loop;
     has_failures = has_failures || operation.tally.error_ratio() > kFailedMax;
   }
   found.is_unsure = is_measurable && has_failures;
-  const double demand = std::max(resource.demand, resource.utilisation);
+  const double demand = std::max(resource.lasting().demand, resource.lasting().utilisation);
   const bool grows_with_load = resource.key.needed == 0;
   if (is_measurable && !has_failures && grows_with_load && load > 0 && demand > 0 && demand < 1) {
     found.full_at = load / demand;
@@ -143,7 +143,9 @@ void follow_caches(const ScenarioPlan& plan,
 std::optional<Bottleneck> find_bottleneck(const ScenarioPlan& plan, const RunResult& result) {
   const std::vector<LoadedResource> candidates = candidates_of(result);
   const auto first = std::ranges::max_element(candidates, {}, [](const LoadedResource& one) {
-    return std::tuple(one.overload == nullptr ? 0 : one.overload->load + 1, one.level);
+    return std::tuple(one.overload == nullptr ? 0 : one.overload->load + 1,
+                      one.level,
+                      one.resource->pool ? one.resource->utilisation : 0);
   });
   if (first == candidates.end() || (first->level <= 0 && first->overload == nullptr)) {
     return std::nullopt;

@@ -19,6 +19,7 @@
 #include "sim/run/bottleneck.h"
 #include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
+#include "sim/run/equal_servers.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/validity.h"
 #include "sim/run/watch/hidden_overload.h"
@@ -279,6 +280,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     withdraw_unreached(plan, replications, result);
   }
   count_whole_requests(plan, result);
+  pool_equal_servers(plan, result);
   result.bottleneck = find_bottleneck(plan, result);
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
     result.overloads.push_back(*hidden);

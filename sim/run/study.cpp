@@ -256,7 +256,6 @@ JumpPolicy jump_policy_of(const ScenarioPlan& plan,
                           const Replications::Options& options,
                           std::uint64_t effort,
                           const Steering& steering) {
-  constexpr std::uint64_t kExactEventsMin = 20'000'000;
   const RunKeys& keys = plan.keys.run;
   if (options.history != nullptr || options.all_traces ||
       !keys.skip_quiet.value_or(steering.may_jump)) {
@@ -267,7 +266,7 @@ JumpPolicy jump_policy_of(const ScenarioPlan& plan,
   const std::uint64_t runs =
       std::max<std::uint64_t>(keys.replications, needs_several ? kReplicationsMin - 1 : 1);
   return {.may_jump = true,
-          .exact_events_max = keys.skip_quiet ? 0 : std::max(effort, kExactEventsMin) / runs};
+          .exact_events_max = keys.skip_quiet ? 0 : std::max(effort, steering.exact_events) / runs};
 }
 
 /// True if estimates leave the verdict open, and an exact run might decide it.

@@ -40,6 +40,8 @@ struct Steering {
   /// Unless the scenario decides it, runs skip quiet time if the exact ones would exceed the
   /// effort.
   bool may_jump = false;
+  /// Runs with fewer events stay exact, also if the effort is smaller.
+  std::uint64_t exact_events = 20'000'000;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

@@ -53,6 +53,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kGivenUp, "given_up", NoticeWeight::kDoubt},
     {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kDoubt},
     {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kDoubt},
+    {NoticeCode::kSlice, "slice", NoticeWeight::kFinding},
     {NoticeCode::kRuleOfRound, "rule_of_round", NoticeWeight::kFinding},
     {NoticeCode::kFixedValue, "fixed_value", NoticeWeight::kFinding},
     {NoticeCode::kMisses, "misses", NoticeWeight::kFinding},

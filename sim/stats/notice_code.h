@@ -35,6 +35,7 @@ enum class NoticeCode : std::uint8_t {
   kGivenUp,
   kEmptyReads,
   kLimitGap,
+  kSlice,
   kRuleOfRound,
   kFixedValue,
   kMisses,

@@ -92,7 +92,8 @@ Phase growth_in(const ResourceResult& resource, Phase full) {
 }
 
 std::optional<Phase> hidden_phase(const ResourceResult& resource) {
-  if (is_full(std::max(resource.utilisation, resource.demand)) || resource.busy.size() == 0) {
+  if (is_full(std::max(resource.utilisation, resource.demand)) || resource.busy.size() == 0 ||
+      resource.pool) {
     return std::nullopt;
   }
   const std::vector<Phase> phases = full_phases(resource);

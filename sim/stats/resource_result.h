@@ -64,6 +64,14 @@ struct HoldersWait {
   friend bool operator==(const HoldersWait&, const HoldersWait&) = default;
 };
 
+/// The mean load of equal instances that differ by no more than chance.
+struct PooledLoad {
+  double utilisation = 0;
+  double demand = 0;
+
+  friend bool operator==(const PooledLoad&, const PooledLoad&) = default;
+};
+
 /// A limited resource of an instance: cores, connections, a disk, a queue.
 struct ResourceResult {
   std::string name{};                    // "cores"
@@ -88,6 +96,12 @@ struct ResourceResult {
   std::vector<ResourceWindow> windows{};  // those of `queue`; in no result file
   bool spans_instances = false;           // the first instance has it for all of them; likewise
   HoldersWait holders{};                  // likewise
+  std::optional<PooledLoad> pool{};       // likewise
+
+  /// The load that a longer run would show: that of its pool, or else its own.
+  [[nodiscard]] PooledLoad lasting() const {
+    return pool.value_or(PooledLoad{utilisation, demand});
+  }
 
   friend bool operator==(const ResourceResult&, const ResourceResult&) = default;
 };

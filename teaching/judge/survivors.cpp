@@ -1,25 +1,26 @@
 #include "teaching/judge/survivors.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "sim/base/ranges.h"
+#include "sim/model/survivors.h"
 
 namespace napkin::planning {
 
 namespace {
 
-/// Of `servers` that share some work. They go to the zones in turn, and the fullest zone fails.
-double lost_among(double servers,
-                  const ComponentModel& component,
-                  const SystemModel& fleet,
-                  const LostServers& lost) {
+/// Of `servers` that share some work.
+ServersLeft left_among(std::int64_t servers,
+                       const ComponentModel& component,
+                       const SystemModel& fleet,
+                       const LostServers& lost) {
   using Target = questions::FaultRole::Target;
-  if (lost.target == Target::kZone) {
-    return std::ceil(
-        servers / static_cast<double>(fleet.plan().regions.at(component.part->region).keys.zones));
+  if (lost.target == Target::kAllServers) {
+    return {servers, lost.part == component.name() ? servers : 0};
   }
-  return lost.part != component.name() ? 0 : lost.target == Target::kAllServers ? servers : 1;
+  const Loss loss =
+      lost.target == Target::kZone ? Loss{.has_fullest_zone = true} : Loss{{lost.part + "[0]"}};
+  return servers_left(fleet.plan(), *component.part, servers, loss);
 }
 
 /// The CPU time of a component, by what becomes of it when a server is lost.
@@ -52,15 +53,13 @@ double growth_for_survivors(const RealLoad& load,
                             const LostServers& lost) {
   const ComponentModel& component = *fleet.find(load.component);
   const bool has_shards = component.profile().instance_steps.size() > 1;
-  const auto servers =
-      static_cast<double>(has_shards ? component.copies.value : component.instances);
-  const double left = servers - lost_among(servers, component, fleet, lost);
-  if (left == 0) {
-    return 0;
+  const ServersLeft own =
+      left_among(has_shards ? component.copies.value : component.instances, component, fleet, lost);
+  if (own.count() == 0 || component.profile().are_instances_interchangeable || load.is_room) {
+    return own.growth();
   }
-  if (component.profile().are_instances_interchangeable || load.is_room) {
-    return servers / left;
-  }
+  const auto servers = static_cast<double>(own.all);
+  const auto left = static_cast<double>(own.count());
   const auto [copied, primaries, replicas] = work_by_fate(component, peak);
   if (load.resource != "cores" || load.is_concentrated || left == servers) {
     return 1;
@@ -88,7 +87,7 @@ std::vector<RealLoad> loads_of_survivors(const SystemModel& fleet,
     if (const ComponentModel* const cache =
             find_in(fleet.components(), hits.name, &ComponentModel::name)) {
       const auto servers = static_cast<double>(cache->instances);
-      const double gone = lost_among(servers, *cache, fleet, lost);
+      const auto gone = static_cast<double>(left_among(cache->instances, *cache, fleet, lost).lost);
       double without_copy = 1;
       for (std::int64_t copy = 0; copy < std::min(cache->copies.value, cache->instances); ++copy) {
         without_copy *=

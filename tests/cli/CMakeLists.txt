@@ -60,6 +60,9 @@ napkin_set_tier(gate Verdicts.HoldAfterTheRun)
 add_test(NAME Calendar.SkipsOnlyQuietTime
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_time.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Calendar.SkipsOnlyQuietTime)
+add_test(NAME Plans.AnswerForLargeSystems
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Plans.AnswerForLargeSystems)
 add_test(NAME Keys.ThatActLateHaveADecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/late_keys.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.LoadWithTheirDefaults

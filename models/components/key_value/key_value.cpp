@@ -82,6 +82,7 @@ Profile KeyValue::profile(const Options& options) {
   profile.operations[0].reply_bytes = static_cast<double>(options.move_bytes.value_or(0));
   profile.operations[1].copies_sent = copies - 1;
   profile.data_keys = {"rows"};
+  profile.copies_by_region = options.copies;
   profile.instances = "nodes";
   profile.has_members = true;
   profile.settings.push_back(copy_rate_setting());

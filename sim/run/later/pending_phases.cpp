@@ -91,6 +91,16 @@ void bound_harm(const ScenarioPlan& plan, const Profile::Source& source, SlowPro
   for (const ResourceForecast& one : loads.known) {
     share = std::max(share, one.load);
   }
+  // Only a run shows the load of some locks, but a request holds one at most while it lasts.
+  for (const Traffic::Operation& one : alone.operations()) {
+    if (!loads.unknown.empty() && !one.profile->blocks.empty()) {
+      double seconds = to_seconds(end_of_waits(*one.profile));
+      for (const Profile::Work& work : one.profile->works) {
+        seconds += work.times * work.time.mean() / 1e9;
+      }
+      share = std::max(share, one.requests * seconds);
+    }
+  }
   const bool is_known = std::ranges::none_of(alone.operations(), [](const Traffic::Operation& one) {
     return one.bound.may_be_more || (one.requests > 0 && one.profile->may_do_more);
   });

@@ -19,6 +19,17 @@ struct StretchUse {
   double served = 0;
 };
 
+/// The resources for which the busiest one stands, such as the partitions of a queue. It is 1 if
+/// they have far less work.
+double equals_of(const std::optional<ResourceState>& state) {
+  if (!state || state->all_arrived == 0 || state->arrived == 0) {
+    return 1;
+  }
+  const double equals =
+      static_cast<double>(state->all_arrived) / static_cast<double>(state->arrived);
+  return 2 * equals >= state->key.value ? equals : 1;
+}
+
 /// Equal resources of a component count together, except those with far less work, such as
 /// standbys. Returns their utilisation.
 double limit_by_use(const std::vector<StretchUse>& group, JumpLimit& limit) {
@@ -94,7 +105,9 @@ double LoadWatch::limit_jump(JumpLimit& limit) const {
     }
     if (line.servers > 0 && whole.taken_ns() > 0 && !(line.state && line.state->has_stock)) {
       groups[{line.component == nullptr ? line.address : line.component->name(), line.resource}]
-          .push_back({name, whole.taken_ns() / whole.capacity_ns(), whole.served()});
+          .push_back({name,
+                      whole.taken_ns() / whole.capacity_ns(),
+                      whole.served() * equals_of(line.state)});
     }
   }
   double highest = 0;

@@ -106,7 +106,8 @@ std::optional<MoveCause> ResizeVerb::move_at(const Address& component) const {
   };
   return MoveCause{.added = change().instances.count() * (change().adds ? 1 : -1),
                    .is_of_one_part = steps.size() > component.steps().size() &&
-                                     names_one(steps[component.steps().size()])};
+                                     names_one(steps[component.steps().size()]),
+                   .region = change().instances.region.value_or("")};
 }
 
 EventWords ResizeVerb::words() const {

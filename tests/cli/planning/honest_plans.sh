@@ -50,7 +50,7 @@ components:
   users: {kind: clients, population: "{n}", think_time: {exponential: 800ms}, calls: api.get}
   api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
 YAML
-answers 0 '^Handles 4[3-8] ' plan closed.yaml --max n --effort 50000
+answers 0 'Handles 4[3-8] ' plan closed.yaml --max n --effort 50000
 
 scenario cold 'p90(get) < 50ms' <<'YAML'
 components:
@@ -58,7 +58,7 @@ components:
   cache: {kind: cache, cores: 1, get: 5ms, ttl: 5s, behind: {call: origin.get}}
   origin: {kind: service, on: {get: [{wait: 100ms}]}}
 YAML
-answers 1 '^Handles 1[0-9][0-9]/s .*, but not the 5/s' plan cold.yaml --max load --effort 0
+answers 1 'Handles 1[0-9][0-9]/s .*, but not the 5/s' plan cold.yaml --max load --effort 0
 
 # 16 cores cost $0.6528 an hour; the price list has no machine with 64.
 scenario large 'p90(read) < 2s' <<'YAML'
@@ -107,7 +107,7 @@ components:
   users: {kind: clients, arrivals: {poisson: 10/s}, timeout: 10s, calls: far.get}
   far: {kind: service, region: b, replicas: 4, on: {get: [{respond: ok, bytes: 50kB}]}}
 YAML
-answers 0 '^Handles 2[0-4][.0-9]*/s' plan line.yaml --max load --slice 1/4 --effort 20000
+answers 0 'Handles 2[0-4][.0-9]*/s' plan line.yaml --max load --slice 1/4 --effort 20000
 
 # Three servers get 122/s and serve 120/s. The verdict does not depend on the length of the run.
 scenario tight 'error_rate(get) < 2%' <<'YAML'
@@ -122,10 +122,10 @@ cmp out short || fail "the answer depends on run.duration"
 answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.yaml --out graph
 
 # A search that a budget stops still writes its report.
-answers 4 '^No result: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
+answers 4 '^Unconfirmed, .* The search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
   --exact --page page.html
-grep -q 'No result' page.html || fail "the page is missing"
-answers 4 '^No result: the search was stopped' plan tight.yaml --survive web --max-events 1k
+grep -q 'Unconfirmed' page.html || fail "the page is missing"
+answers 4 '^Unconfirmed, by arithmetic: after the worst loss.* The search was stopped' plan tight.yaml --survive web --max-events 1k
 answers 4 '^No result: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
   --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"

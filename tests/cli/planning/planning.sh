@@ -14,7 +14,7 @@ PYTHON
 cp out first
 ends 0 plan queue.yaml --max load --json --effort 500000 -j 1 && cmp out first || fail "the answer depends on the number of threads"
 ends 0 plan queue.yaml --max load --effort 200000 && says '^Handles 1[4-7][0-9]/s .*; you asked for 100/s: [4-7][0-9]% to spare' &&
-  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web' && says '^Plan with about 1[34][0-9]/s'
+  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web' && says '^Plan with 1[34][0-9]/s'
 ends 1 plan queue.yaml --max load --for load=300/s --effort 0 && says 'you asked for 300/s: 1[0-4][0-9]% too much'
 
 # One core takes up to 160/s, so 300/s need two. A core of the price list costs $0.0408 an hour.

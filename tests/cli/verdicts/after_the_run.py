@@ -182,7 +182,7 @@ class OneJudge(Later):
                             "expect=" + json.dumps([objective]))
 
     def largest_load(self, status, name):
-        return float(re.match(r"Handles ([\d.]+)/s", self.napkin(status, "plan --max load", system(name)))[1])
+        return float(re.search(r"Handles ([\d.]+)/s", self.napkin(status, "plan --max load", system(name)))[1])
 
     @unittest.skipIf(IS_SAMPLE, "a slow search")
     def test_the_largest_load_fits_a_quota(self):  # 5,000 an hour for a key with 17% of the requests, and 1% may fail

@@ -90,7 +90,7 @@ class LaterFleets(Pairs):
     def test_a_merge_that_will_overload_its_store_is_not_met(self):
         self.assertEqual(self.notices(3, MERGE)["later_overload"], "invalid")
         self.assertIn("timeline, db is full at 130/s", self.napkin(0, "estimate", MERGE, "db.write=15.4ms"))
-        self.assertRegex(self.napkin(1, "plan --max load --effort 0", MERGE), r"^Handles 1[12]\d/s")
+        self.assertRegex(self.napkin(1, "plan --max load --effort 0", MERGE), r"Handles 1[12]\d/s")
         self.assertIn("500ms, because the run ends during", self.napkin(0, "plan --fix --effort 0", MERGE))
 
     def test_nor_is_a_roll_to_fewer_cores(self):

@@ -13,7 +13,7 @@ std::vector<std::string> settings_for(const std::string& text, std::int64_t part
   Diagnostics diagnostics;
   const ScenarioPlan plan = plan_of(text, diagnostics);
   std::vector<std::string> settings;
-  for (const Setting& setting : slice_settings(plan, parts, diagnostics)) {
+  for (const Setting& setting : slice_settings(plan, parts)) {
     settings.push_back(setting.path + "=" + setting.value);
   }
   diagnostics.throw_if_any();
@@ -42,14 +42,37 @@ TEST(Slice, DividesInstancesUsersAndKeys) {
   EXPECT_THAT(settings, testing::Not(Contains(HasSubstr("replicas"))));  // copies of each shard
 }
 
-TEST(Slice, ListsThePossiblePartsIfTheChosenOneDoesNotFit) {
-  try {
-    static_cast<void>(settings_for(kShards, 3));
-    FAIL();
-  } catch (const ScenarioError& error) {
-    EXPECT_THAT(error.what(), HasSubstr("rows has 16 shards"));
-    EXPECT_THAT(error.what(), HasSubstr("use 1/2, 1/4, 1/8, 1/16"));
-  }
+TEST(Slice, RoundsLargeFleetsToTheirZonesAndKeepsSmallOnesWhole) {
+  EXPECT_THAT(settings_for(kShards, 3), Contains("components.rows.shards=6"));
+  EXPECT_THAT(settings_for(R"(
+regions: {us: {zones: 3}}
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: web.page}
+  web: {kind: service, replicas: 47, on: {page: [{call: small.look}, {call: ring.get}]}}
+  small: {kind: service, replicas: 2, on: {look: [{work: 1ms}]}}
+  ring: {kind: key_value, nodes: 10, n: 5}
+  scaler: {kind: controller, watch: utilisation(web), keep: 50%, change: web.replicas, from: 40, to: 100}
+)",
+                           10),
+              testing::UnorderedElementsAre("components.users.arrivals.times=0.1",
+                                            "components.web.replicas=6",
+                                            "components.small.replicas=2",
+                                            "components.ring.nodes=6",
+                                            "components.scaler.from=6",
+                                            "components.scaler.to=12"));
+}
+
+TEST(Slice, DividesTheNodesOfEachRegion) {
+  EXPECT_THAT(
+      settings_for(R"(
+regions: {east: {}, west: {}}
+links: [{between: [east, west], latency: 30ms}]
+components:
+  users: {kind: clients, region: west, arrivals: {poisson: 100/s}, calls: ring.get}
+  ring: {kind: key_value, regions: {east: 40, west: 9}, copies: {east: 2, west: 1}}
+)",
+                   4),
+      testing::IsSupersetOf({"components.ring.regions.east=10", "components.ring.regions.west=3"}));
 }
 
 TEST(Slice, ReadsOnlyParts) {

@@ -1,0 +1,143 @@
+#include "planning/capacity/load_trials.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin::planning {
+
+namespace {
+
+CapacityTrial trial_of(const RunResult& result,
+                       const ScenarioPlan& plan,
+                       double load,
+                       Standard standard) {
+  constexpr double kIdle = 0.4;
+  CapacityTrial trial{
+      standard != Standard::kLoadTest ? judge_trial(result) : judge_load_test(result),
+      shortfall_of(result),
+      part_limits(result, plan, load),
+      result.bottleneck,
+      size_of(result),
+      load_point(load, result)};
+  for (const PartLimit& limit : trial.limits) {
+    const double full_at = load / std::max(limit.busy, limit.forecast);
+    double& lowest = trial.judged.full_at;
+    lowest = lowest == 0 ? full_at : std::min(lowest, full_at);
+  }
+  const double level = result.bottleneck ? result.bottleneck->level : 0;
+  trial.judged.is_idle = standard != Standard::kLoadTest && result.overloads.empty() &&
+                         level < kIdle &&
+                         (trial.judged.full_at == 0 || load < kIdle * trial.judged.full_at);
+  return trial;
+}
+
+/// "the objectives hold at 345k/s, and are missed at 365k/s"; empty if no load is decided.
+std::string bracket_text(const CapacityAnswer& answer, const Capacity& found) {
+  const std::optional<double> holding = found.lowest ? found.lowest : found.load;
+  if (!holding) {
+    return found.highest ? "the objectives are missed at " + answer.text(*found.highest) : "";
+  }
+  return fmt::format("the objectives hold at {}{}",
+                     answer.text(*holding),
+                     found.highest ? ", and are missed at " + answer.text(*found.highest) : "");
+}
+
+/// A variant that does not survive a failure is not sustained.
+void add_failures_to(CapacityTrial& trial,
+                     SurvivalTest& survival,
+                     const std::vector<std::string>& settings) {
+  const Sustained after =
+      survival.after_failures({trial.judged.verdict, trial.shortfall}, settings);
+  trial.judged.holds = after.verdict == Verdict::kMet;
+  trial.judged.verdict = after.verdict;
+  trial.judged.is_idle = false;
+  trial.shortfall = after.shortfall;
+  if (after.level > 0) {
+    trial.judged.full_at = std::min(trial.judged.full_at, trial.point.load / after.level);
+  }
+}
+
+}  // namespace
+
+LoadPoint load_point(double load, const RunResult& result) {
+  return {load, result.expectations, sweep_row(0, {}, result)};
+}
+
+std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole, double load) {
+  const std::optional<FullPart> busiest = busiest_by_arithmetic(whole);
+  if (!busiest || busiest->busy <= kBusyMost || !whole.controls.empty()) {
+    return std::nullopt;
+  }
+  const Verdict verdict = busiest->busy >= kAlwaysBusy ? Verdict::kMissed : Verdict::kInconclusive;
+  return CapacityTrial{
+      .judged = {.verdict = verdict, .full_at = load / busiest->busy},
+      .shortfall = {.full = busiest},
+      .limits = {},
+      .point = {.load = load, .row = {.values = {}, .verdict = std::string(to_string(verdict))}}};
+}
+
+void search_capacity(Trials& trials,
+                     CapacityAnswer& answer,
+                     double start,
+                     const std::vector<std::string>& settings,
+                     const SearchWay& way) {
+  SurvivalTest survival(trials, way.survive);
+  const LoadParameter& parameter = answer.parameter;
+  const auto announce = [&](const Capacity& found) {
+    if (std::string text = bracket_text(answer, found); way.announces && !text.empty()) {
+      trials.announce(
+          {.has_run = true, .finding = std::move(text), .runs = runs_of(way.reduction)});
+    }
+  };
+  const auto run = [&](double load) -> LoadTrial {
+    const std::vector<std::string> all = joined(settings, parameter.settings(load));
+    std::optional<CompiledScenario> scenario;
+    try {
+      scenario = trials.load(all);
+    } catch (const ScenarioError&) {
+      if (load == start) {
+        throw;
+      }
+      return {.is_valid = false};  // beyond the bounds of a key
+    }
+    std::optional<CapacityTrial> trial =
+        way.reduction ? trial_by_arithmetic(trials.whole_plan(all), load) : std::nullopt;
+    if (!trial) {
+      const bool is_short =
+          way.standard == Standard::kShortRuns && shorten_to_requests(scenario->plan);
+      trial = trial_of(trials.run(*scenario), scenario->plan, load, way.standard);
+      trial->is_short = is_short;
+    }
+    if (!way.survive.empty()) {
+      add_failures_to(*trial, survival, all);
+    }
+    trials.tell("at " + answer.text(load), trial->judged.verdict);
+    if (answer.trials.empty() && !way.reduction) {
+      announce(trial->judged.holds ? Capacity{.load = load, .lowest = {}, .highest = {}}
+                                   : Capacity{.load = {}, .lowest = {}, .highest = load});
+    }
+    return answer.trials.emplace(load, std::move(*trial)).first->second.judged;
+  };
+  LoadSearch::Options options{.start = start,
+                              .round = [&](double load) { return parameter.round(load); }};
+  if (way.standard != Standard::kLoadTest) {
+    options.precision = way.reduction ? 0.025 : options.precision;
+    options.precision_above = way.reduction ? 0.04 : 0.06;
+    options.aim = kBusyMost - 0.015;
+  }
+  LoadSearch search(run, options);
+  try {
+    answer.capacity = trials.reduced(way.reduction, [&search] { return search.find(); });
+  } catch (const SearchStopped&) {
+    announce(answer.capacity = search.found());
+    throw;
+  }
+  announce(answer.capacity);
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,67 @@
+#include "planning/first_answers.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "planning/changing_load.h"
+#include "sim/base/ranges.h"
+#include "sim/model/steady_loads.h"
+
+namespace napkin::planning {
+
+std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan) {
+  std::optional<FullPart> busiest;
+  for (const ResourceForecast& one : steady_loads(traffic_at_peak(plan)).known) {
+    if (!one.bound.may_be_less && !one.rejects && one.load > (busiest ? busiest->busy : 0)) {
+      busiest = {one.name, one.load};
+    }
+  }
+  return busiest;
+}
+
+std::optional<FullLoad> full_load(const Trials& trials, const LoadParameter& parameter) {
+  const ScenarioPlan plan = trials.whole_plan();
+  const std::vector<FullResource> first = first_full(traffic_at_peak(plan), 1);
+  if (first.empty()) {
+    return std::nullopt;
+  }
+  const FullLoad full{first.front().resource.name, first.front().times * parameter.value()};
+  try {
+    const ScenarioPlan at_full =
+        trials.whole_plan(parameter.settings(parameter.at_least(full.load)));
+    const double times = requests_of(traffic_at_peak(at_full)) / requests_of(traffic_at_peak(plan));
+    if (times < first.front().times / 2 || times > 2 * first.front().times) {
+      return std::nullopt;
+    }
+  } catch (const ScenarioError&) {
+    return std::nullopt;  // beyond the bounds of a key
+  }
+  return full;
+}
+
+std::string runs_of(const std::optional<Reduction>& reduction) {
+  return reduction && !reduction->slice.empty()
+             ? fmt::format("short runs of {} of the system", reduction->slice)
+             : "short runs";
+}
+
+void look_at_fleet(Trials& trials, const std::vector<std::string>& load, Guess fleet) {
+  const std::optional<FirstLook> look = trials.first_look(joined(load, fleet.settings));
+  if (!look) {
+    return;
+  }
+  fleet.has_run = true;
+  fleet.runs = runs_of(look->reduction);
+  const bool holds = judge_trial(look->result).holds;
+  if (!holds || fleet.settings.empty()) {
+    fleet.finding = fmt::format("the objectives {} {}{}",
+                                holds ? "hold" : "are missed",
+                                fleet.settings.empty() ? "with today's fleet" : "even with ",
+                                fmt::join(fleet.settings, ", "));
+  }
+  trials.announce(std::move(fleet));
+}
+
+}  // namespace napkin::planning

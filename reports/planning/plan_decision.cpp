@@ -1,0 +1,365 @@
+#include "reports/planning/plan_decision.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "reports/planning/availability_findings.h"
+#include "reports/planning/search_text.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin::reports {
+
+namespace {
+
+using planning::PlanStep;
+using planning::WholePlan;
+
+/// "web from 6 to 9 servers and db from 2 to 4 cores each".
+std::string hardware_text(const std::vector<planning::HardwareChange>& changes) {
+  const auto text = [](const planning::HardwareChange& one) {
+    return fmt::format("{} from {} to {} {}", one.component, one.from, one.to, one.things);
+  };
+  return fmt::format("{}", fmt::join(collected(changes, text), " and "));
+}
+
+/// "Grow web from 6 to 9 servers now, for $120 more a month". The table of purchases has the keys.
+std::string purchase_clause(const WholePlan& plan, const PlanStep& step) {
+  return fmt::format(
+      "{} {}, {}",
+      step.hardware.empty() ? "Change the settings below" : "Grow " + hardware_text(step.hardware),
+      when_needed(plan, step),
+      step.extra_dollars < 0.5
+          ? "at no further cost"
+          : "for " + money(step.extra_dollars, plan.currency) + " more a month");
+}
+
+std::vector<const PlanStep*> purchases_of(const WholePlan& plan) {
+  std::vector<const PlanStep*> purchases;
+  for (const PlanStep& step : plan.steps) {
+    if (step.reason) {
+      purchases.push_back(&step);
+    }
+  }
+  return purchases;
+}
+
+std::string purchase_sentence(const WholePlan& plan) {
+  const std::vector<const PlanStep*> purchases = purchases_of(plan);
+  const std::string until = plan.keys.date_of(plan.steps.back().last_month);
+  if (purchases.empty()) {
+    if (plan.verdict() != Verdict::kMet) {
+      return fmt::format("Today's fleet carries the load through {}.", until);
+    }
+    return fmt::format("Buy nothing: today's fleet is enough through {}.", until);
+  }
+  const std::size_t more = purchases.size() - 1;
+  return fmt::format("{}; {} through {}.",
+                     purchase_clause(plan, *purchases[0]),
+                     more == 0   ? "that is enough"
+                     : more == 1 ? "one more purchase carries the load"
+                                 : fmt::format("{} more purchases carry the load", more),
+                     until);
+}
+
+std::string dead_end_sentence(const WholePlan& plan) {
+  const planning::DeadEnd& end = *plan.dead_end;
+  return fmt::format(
+      "{} the load {}: {}{}.",
+      end.limit.verdict == Verdict::kMissed ? "No allowed change carries"
+                                            : "Cannot tell whether an allowed change carries",
+      end.month == 0 ? "of today" : fmt::format("from {} on", plan.keys.date_of(end.month)),
+      end.settings.empty() ? "" : "with the best fleet, ",
+      limit_text(end.limit));
+}
+
+std::string promise_sentence(const WholePlan& plan) {
+  return fmt::format(
+      "Runs {} that each fleet carries its peak{}{}.",
+      std::ranges::any_of(plan.steps, [](const PlanStep& one) { return one.doubt.has_value(); })
+          ? "suggest"
+          : "confirm",
+      plan.keys.reserve > 0 ? " with a reserve of " + whole_or_exact(plan.keys.reserve) : "",
+      plan.keys.survive ? " and survives " + survived_text(*plan.keys.survive) : "");
+}
+
+std::string availability_sentence(const WholePlan& plan) {
+  const auto worst = std::ranges::max_element(plan.availability, {}, [](const auto& one) {
+    return std::tuple(one.verdict() == Verdict::kMissed,
+                      one.verdict() == Verdict::kInconclusive,
+                      one.failed_requests() /
+                          std::max(one.operations.empty() ? 0 : one.operations[0].requests, 1.0));
+  });
+  return "Over a month with the assumed rates of faults, " + availability_clause(*worst) + ".";
+}
+
+/// Everything that is missed or unsure comes before the purchases.
+void add_failures(const WholePlan& plan, Findings& answer) {
+  if (plan.dead_end) {
+    answer.say(dead_end_sentence(plan));
+    answer.say(why_not_text(plan.dead_end->limit.shortfall));
+    const std::vector<std::string>& fleet = plan.dead_end->settings;
+    answer.say(fleet.empty() ? "" : fmt::format("That fleet has {}.", fmt::join(fleet, " and ")));
+  }
+  if (const auto& end = plan.unavailable) {
+    answer.say(fmt::format("No allowed change {}meets the availability from {} on: {}.",
+                           end->limit.verdict == Verdict::kMissed ? "" : "certainly ",
+                           plan.keys.date_of(end->month),
+                           trouble_text(end->limit.shortfall)));
+    answer.say(why_not_text(end->limit.shortfall));
+    return;
+  }
+  for (const planning::AvailabilityReport& report : plan.availability) {
+    answer.say(report.verdict() == Verdict::kMet ? "" : availability_clause(report) + ".");
+  }
+}
+
+void add_further_news(const WholePlan& plan, Findings& answer) {
+  std::vector<std::string> lasting;
+  for (const planning::AvailabilityReport& report : plan.availability) {
+    for (const planning::FaultCost& fault : report.faults) {
+      if (!fault.recovers) {
+        add_once(lasting, fault.name);
+      }
+    }
+  }
+  if (!lasting.empty()) {
+    answer.say(fmt::format(
+        "The true availability is lower: service had not returned minutes after a fault of {}.",
+        fmt::join(lasting, ", ")));
+  }
+  for (const PlanStep& step : plan.steps) {
+    if (!step.reason && !step.changes.empty()) {
+      answer.say(fmt::format(
+          "After the peak, change {} in {}.",
+          step.hardware.empty() ? changes_text(step.changes) : hardware_text(step.hardware),
+          plan.keys.date_of(step.first_month)));
+    }
+  }
+}
+
+/// "web" for its cores, and else "db (disk space)".
+std::string short_name(const planning::ResourceUse& use) {
+  return use.name.ends_with(" (cores)") ? use.name.substr(0, use.name.rfind(' ')) : use.name;
+}
+
+/// "an objective is missed", with its value and its limit in words.
+std::string harm_clause(const planning::Limit& limit) {
+  const std::optional<ExpectationResult>& unmet = limit.shortfall.unmet;
+  if (!limit.arithmetic.empty() || limit.misfit || !limit.shortfall.failure.empty() || !unmet ||
+      !unmet->value || unmet->invalid || unmet->verdict != Verdict::kMissed ||
+      unmet->measure.text.empty()) {
+    return limit_text(limit);
+  }
+  return fmt::format("{} would be {}, against a limit of {}",
+                     unmet->measure.text,
+                     with_unit(*unmet->value, unmet->unit),
+                     with_unit(unmet->limit, unmet->unit));
+}
+
+std::string reason_sentence(const WholePlan& plan, const PlanStep& step) {
+  const planning::MonthDemand& demand = plan.demand[static_cast<std::size_t>(step.first_month)];
+  const planning::Limit& limit = *step.reason;
+  const bool names_resource = !limit.arithmetic.empty() || limit.shortfall.full ||
+                              limit.shortfall.overload || !limit.shortfall.failure.empty();
+  return fmt::format("The reason: {} the system must carry {}{}, and without the purchase {}{}.",
+                     step.first_month == 0 ? "today" : "in " + plan.keys.date_of(step.first_month),
+                     load_text_of(plan, demand.needed),
+                     plan.keys.reserve > 0 ? " with its reserve" : "",
+                     step.without_it && !names_resource
+                         ? fmt::format("{} would be {} busy, and ",
+                                       short_name(*step.without_it),
+                                       whole_percent(step.without_it->level))
+                         : "",
+                     harm_clause(limit));
+}
+
+/// Another purchase, or else the same one at another time.
+std::string alternative_sentence(const WholePlan& plan) {
+  const std::vector<const PlanStep*> purchases = purchases_of(plan);
+  const PlanStep& first = *purchases.front();
+  if (const std::optional<planning::Alternative>& other = plan.alternative) {
+    return fmt::format(
+        "The next best choice is to {}, for {} more a month; it has passed the first tests.",
+        other->hardware.empty() ? "change " + changes_text(other->changes)
+                                : "grow " + hardware_text(other->hardware),
+        money(other->extra_dollars, plan.currency));
+  }
+  if (&first != &plan.steps.front() && first.without_it && !first.without_it->is_data) {
+    const double carried = (&first - 1)->confirmed_load;
+    std::int64_t month = first.first_month;
+    while (month <= plan.keys.months &&
+           plan.demand[static_cast<std::size_t>(month)].peak <= carried) {
+      ++month;
+    }
+    if (month > first.first_month) {
+      return fmt::format(
+          "The next best choice is to use up the reserve, and {}.",
+          month > plan.keys.months ? "buy nothing" : "buy only before " + plan.keys.date_of(month));
+    }
+  }
+  return purchases.size() > 1
+             ? "The next best choice is to make the later purchases together with the first."
+             : "No other change in planning.vary can take the place of this purchase.";
+}
+
+std::string sign_sentence(const WholePlan& plan) {
+  if (!plan.sign) {
+    return "";
+  }
+  const planning::ResourceUse& sign = *plan.sign;
+  const bool is_last = sign.month == plan.steps.back().last_month;
+  return fmt::format(
+      fmt::runtime(is_last ? "Plan again if {} passes {}{} before {}."
+                           : "Order when {} passes {}{}, which the plan expects in {}."),
+      short_name(sign),
+      whole_percent(sign.level),
+      sign.is_data ? "" : " at the daily peak",
+      plan.keys.date_of(sign.month));
+}
+
+/// Compares the plan with the use that `--max` advises.
+std::string advised_use_sentence(const WholePlan& plan) {
+  const auto at_peak = [&plan](const PlanStep& step) {
+    const planning::MonthDemand& demand = plan.demand[static_cast<std::size_t>(step.last_month)];
+    return step.busiest ? step.busiest->level * demand.peak / demand.needed : 0;
+  };
+  const PlanStep& worst = *std::ranges::max_element(plan.steps, {}, at_peak);
+  if (!worst.busiest) {
+    return "";
+  }
+  const std::string advised = whole_percent(kAdvisedUse);
+  const std::string with_reserve =
+      plan.keys.reserve > 0
+          ? fmt::format(" ({} with the reserve)", whole_percent(worst.busiest->level))
+          : "";
+  if (at_peak(worst) < kAdvisedUse + 0.005) {
+    return fmt::format(
+        "No server passes the advised {} at a planned peak; the busiest is {}, at {}{}.",
+        advised,
+        short_name(*worst.busiest),
+        whole_percent(at_peak(worst)),
+        with_reserve);
+  }
+  return fmt::format(
+      "At the peak of {}, {} is {} busy{}. That is above the advised {}, because the plan buys "
+      "only "
+      "what the objectives need. To stay below it, set planning.reserve to {}.",
+      plan.keys.date_of(worst.last_month),
+      short_name(*worst.busiest),
+      whole_percent(at_peak(worst)),
+      with_reserve,
+      advised,
+      whole_percent(std::ceil(20 * (kBusyMost / kAdvisedUse - 1)) / 20));
+}
+
+}  // namespace
+
+std::string load_text_of(const WholePlan& plan, double load) {
+  return planning::amount(load, plan.parameter.unit());
+}
+
+std::string when_needed(const WholePlan& plan, const PlanStep& step) {
+  return step.first_month == 0
+             ? "now"
+             : (step.reason ? "before " : "from ") + plan.keys.date_of(step.first_month);
+}
+
+std::string changes_text(const std::vector<planning::StepChange>& changes) {
+  const auto text = [](const planning::StepChange& change) {
+    return fmt::format(
+        "{}{} to {}", change.path, change.from.empty() ? "" : " from " + change.from, change.to);
+  };
+  return fmt::format("{}", fmt::join(collected(changes, text), " and "));
+}
+
+std::string limit_text(const planning::Limit& limit) {
+  if (!limit.without_price.empty()) {
+    return fmt::format("there is no price for {}", fmt::join(limit.without_price, ", "));
+  }
+  const std::string text = !limit.arithmetic.empty() ? limit.arithmetic
+                           : limit.misfit            ? misfit_text(*limit.misfit)
+                                                     : trouble_text(limit.shortfall);
+  return text.empty()                        ? "no run confirms the load"
+         : limit.verdict == Verdict::kMissed ? text
+                                             : text + ", which is too close to tell";
+}
+
+std::string cost_sentence(const WholePlan& plan) {
+  const bool is_bound = std::ranges::any_of(
+      plan.bills, [](const planning::Bill& bill) { return !bill.without_price.empty(); });
+  const planning::Bill& first = plan.bills.front();
+  const planning::Bill& last = plan.bills.back();
+  const auto months = static_cast<std::int64_t>(plan.bills.size()) - 1;
+  const auto amount = [&plan](double dollars) { return money(dollars, plan.currency); };
+  const std::string bill =
+      is_bound ? "Without the parts that have no price, the bill" : "The whole bill";
+  const double rise = last.dollars - first.dollars;
+  if (months == 0 || amount(first.dollars) == amount(last.dollars)) {
+    return fmt::format("{} is {} a month.", bill, amount(first.dollars));
+  }
+  const double machines = last.machine_dollars - first.machine_dollars;
+  const double storage = last.storage_dollars - first.storage_dollars;
+  std::vector<std::string> parts;
+  for (const auto& [name, dollars] :
+       {std::pair("machines", machines),
+        std::pair("storage", storage),
+        std::pair("what is paid by use, such as traffic", rise - machines - storage)}) {
+    if (std::abs(dollars) >= 0.5) {
+      parts.push_back(
+          fmt::format("{}{} for {}", dollars < 0 ? "-" : "+", amount(std::abs(dollars)), name));
+    }
+  }
+  return fmt::format("{} {} from {} a month today to {} in {}: {}. The next {} cost {}{}.",
+                     bill,
+                     rise < 0 ? "falls" : "rises",
+                     amount(first.dollars),
+                     amount(last.dollars),
+                     plan.keys.date_of(months),
+                     fmt::join(parts, ", "),
+                     months == 1 ? "month will" : fmt::format("{} months", months),
+                     amount(plan.total_dollars()),
+                     months == 1 ? "" : " together");
+}
+
+void add_decision(const WholePlan& plan, Findings& answer) {
+  add_failures(plan, answer);
+  if (plan.steps.empty()) {
+    answer.say(fmt::format("The system must carry {} today.",
+                           load_text_of(plan, plan.demand.front().needed)));
+    answer.say(fmt::format(
+        "Allow other changes in planning.vary. To find them, add: --fix{}{}",
+        plan.keys.survive ? " --survive \"" + *plan.keys.survive + "\"" : "",
+        plan.keys.reserve > 0 ? " --reserve " + whole_or_exact(plan.keys.reserve) : ""));
+    return;
+  }
+  answer.say(purchase_sentence(plan));
+  const std::vector<const PlanStep*> purchases = purchases_of(plan);
+  answer.say(purchases.empty() ? "" : reason_sentence(plan, *purchases.front()));
+  answer.say(plan.dead_end || plan.bills.empty() ? "" : cost_sentence(plan));
+  answer.say(purchases.empty() || !plan.today ? "" : alternative_sentence(plan));
+  answer.say(sign_sentence(plan));
+  answer.claim(promise_sentence(plan));
+  answer.say(advised_use_sentence(plan));
+  answer.say(plan.availability.empty() ? "" : availability_sentence(plan));
+  for (const PlanStep& step : plan.steps) {
+    if (step.doubt) {
+      answer.say(
+          fmt::format("Unproven for {}: {}. The plan buys nothing for this doubt; a larger "
+                      "--effort would decide it.",
+                      plan.keys.date_of(step.last_month),
+                      trouble_text(*step.doubt)));
+    }
+  }
+  add_further_news(plan, answer);
+  answer.note(plan.availability.empty() ? "--availability tells the cost of faults." : "");
+}
+
+}  // namespace napkin::reports

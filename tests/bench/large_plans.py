@@ -1,0 +1,94 @@
+"""large_plans.py NAPKIN [NAME...]: the events that the answers of `plan` need, from 500 to 1M requests a second.
+
+A NAME is a question (ads-max), a system (ads), or a kind of question (max). Events and answers are the same on every
+machine. A search may exceed its goal only with outages, bursts and runs above 90% busy. It is then marked as late,
+and its first simulated answer must still be in time, unless that is an outage of a system that has no slice.
+"""
+
+import dataclasses
+import json
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+
+HERE = pathlib.Path(__file__).resolve().parent
+FIRST_EVENTS_MAX = 3e6
+BUSY_MOST = 0.95  # --max confirms no higher utilisation
+
+
+@dataclasses.dataclass(frozen=True)
+class System:
+    file: str
+    tier: str  # a stateless one
+    overload: str  # a load that needs a fix
+    limit: float | None = None  # the load that --max must find, within 5%
+
+
+SYSTEMS = {
+    "helpdesk": System("events/helpdesk.yaml", "web", "1k/s", 840),
+    "food": System("events/food.yaml", "api", "15500/s"),
+    "ads": System("events/ads.yaml", "ranker", "400k/s", BUSY_MOST * 375e3),
+    # The searches were not tuned on these.
+    "tickets": System("large_plans/tickets.yaml", "app", "3400/s", BUSY_MOST * 3200),
+    "search": System("large_plans/search.yaml", "app", "68k/s", BUSY_MOST * 64e3),
+    "pixels": System("large_plans/pixels.yaml", "app", "1.7M/s", BUSY_MOST * 1.6e6),
+}
+
+
+@dataclasses.dataclass(frozen=True)
+class Question:
+    arguments: str
+    events_max: float
+    limit: float | None = None
+
+
+QUESTIONS = {
+    f"{name}-{kind}": Question(f"{shlex.quote(str(HERE / one.file))} {options} --json", events_max, limit)
+    for name, one in SYSTEMS.items()
+    for kind, options, events_max, limit in (("max", "--max load", 20e6, one.limit),
+                                             ("fix", f"--fix --set load={one.overload}", 20e6, None),
+                                             ("survive", f"--survive 'any 1 of {one.tier}'", 30e6, None))
+} | {
+    "helpdesk-plan": Question(f"{shlex.quote(str(HERE / SYSTEMS['helpdesk'].file))} --page plan.html", 25e6),
+    "afternoon-plan": Question("planning/afternoon --json", 60e6),
+}
+
+
+def judge(napkin: pathlib.Path, name: str) -> bool:
+    question = QUESTIONS[name]
+    with tempfile.TemporaryDirectory() as folder:
+        ended = subprocess.run([napkin, "plan", *shlex.split(question.arguments), "-q", "--max-memory", "8GiB"],
+                               cwd=folder, capture_output=True, text=True, check=False)
+    if ended.stdout.startswith("{"):
+        report = json.loads(ended.stdout)
+    else:
+        counts = re.findall(r"(\d[\d,]*)\s+events", ended.stdout)
+        report = {"events": int(counts[-1].replace(",", "")) if counts else 0}
+    events = report.get("events_to_first") or report["events"]
+    first = next((one["events"] for one in report.get("so_far", []) if one["has_run"]), 0)
+    is_of_outage = name.endswith("-survive") and report["so_far"][1]["runs"] == "the first trials"
+    load = report.get("load")
+    is_right = ended.returncode in (0, 1) and (not question.limit or abs((load or 0) / question.limit - 1) <= 0.05)
+    holds = is_right and (first <= FIRST_EVENTS_MAX or is_of_outage)
+    word = "MISSED" if not holds else "met" if events <= question.events_max and first <= FIRST_EVENTS_MAX else "late"
+    answer = f"{load:,.0f}/s" if load else " ".join(report["fixes"][0]["settings"]) if report.get("fixes") else ""
+    print(f"{word:7}{name:17}{first:12,}{events:13,}{question.events_max:12,.0f}{ended.returncode:7}  {answer}",
+          flush=True)
+    return holds
+
+
+def main() -> bool:
+    napkin = pathlib.Path(sys.argv[1]).resolve()
+    words = sys.argv[2:]
+    names = [name for name in QUESTIONS if not words or any(f"-{word}-" in f"-{name}-" for word in words)]
+    if not names:
+        sys.exit(f"The names are: {', '.join(QUESTIONS)}")
+    print(f"{'':24}{'first run':>12}{'confirmed':>13}{'goal':>12}{'status':>7}")
+    verdicts = [judge(napkin, name) for name in names]
+    return all(verdicts)
+
+
+sys.exit(not main())
