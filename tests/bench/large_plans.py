@@ -69,7 +69,7 @@ def judge(napkin: pathlib.Path, name: str) -> bool:
         report = {"events": int(counts[-1].replace(",", "")) if counts else 0}
     events = report.get("events_to_first") or report["events"]
     first = next((one["events"] for one in report.get("so_far", []) if one["has_run"]), 0)
-    is_of_outage = name.endswith("-survive") and report["so_far"][1]["runs"] == "the first trials"
+    is_of_outage = ("the first trials", first) in [(one["runs"], one["events"]) for one in report.get("so_far", [])]
     load = report.get("load")
     is_right = ended.returncode in (0, 1) and (not question.limit or abs((load or 0) / question.limit - 1) <= 0.05)
     holds = is_right and (first <= FIRST_EVENTS_MAX or is_of_outage)
