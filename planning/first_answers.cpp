@@ -27,7 +27,7 @@ std::optional<FullLoad> full_load(const Trials& trials, const LoadParameter& par
   if (first.empty()) {
     return std::nullopt;
   }
-  const FullLoad full{first.front().resource.name, first.front().times * parameter.value()};
+  FullLoad full{first.front().resource.name, first.front().times * parameter.value()};
   try {
     const ScenarioPlan at_full =
         trials.whole_plan(parameter.settings(parameter.at_least(full.load)));

@@ -320,10 +320,10 @@ FixReport find_fixes(Trials& trials,
     examiner.survival().announce_busiest(duty.settings);
   }
   trials.until_stopped([&] { FixSearch(examiner, duty, report).run(guess); });
-  if (report.advice.remedies.empty() && (report.best_so_far = trials.best_so_far())) {
+  if (const std::optional<Guess> best = trials.best_so_far();
+      best && report.advice.remedies.empty()) {
     // A finding about today's fleet is no fix.
-    const bool has_no_fix = report.best_so_far->settings.empty() && guess;
-    report.best_so_far = has_no_fix ? guess : report.best_so_far;
+    report.best_so_far = best->settings.empty() && guess ? guess : best;
   }
   for (const Remedy& one : report.advice.remedies) {  // it may have failed in its other direction
     std::erase(report.advice.not_enough,

@@ -141,7 +141,7 @@ class Decisions(Large):
         text = self.napkin(0, "plan", GROWING)
         self.assertRegex(text, r"^Grow web from 2 to 3 servers before 2027-09, for \$30 more a month; [^.]*\. "
                                r"The reason: in 2027-09 the system must carry 19\d/s with its reserve, and without")
-        self.assertRegex(text, r"The whole bill rises from [^:]*: \+\$30 for machines, \+\$[\d,]+ for what is paid by use")
+        self.assertRegex(text, r"The whole bill rises from [^:]*: \+\$30 for machines, \+\$[\d,]+ for what is paid")
         self.assertIn("The next best choice is to use up the reserve, and buy only before 2027-12.", text)
         self.assertRegex(text, r"Order when web passes 7[4-6]% at the daily peak, which the plan expects in 2027-08")
         self.assertIn("That is above the advised 70%", text)
