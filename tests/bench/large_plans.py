@@ -3,6 +3,7 @@
 A NAME is a question (ads-max), a system (ads), or a kind of question (max). Events and answers are the same on every
 machine. A search may exceed its goal only with outages, bursts and runs above 90% busy. It is then marked as late,
 and its first simulated answer must still be in time, unless that is an outage of a system that has no slice.
+The percentage after a load is its distance from the planted limit.
 """
 
 import dataclasses
@@ -16,7 +17,14 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 FIRST_EVENTS_MAX = 3e6
-BUSY_MOST = 0.95  # --max confirms no higher utilisation
+# --max confirms no higher utilisation. This allowance was added after the first results; `latency` has none.
+BUSY_MOST = 0.95
+
+
+@dataclasses.dataclass(frozen=True)
+class Limit:
+    load: float
+    share: float = 1  # --max must find this share of the load, within 5%
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,25 +32,27 @@ class System:
     file: str
     tier: str  # a stateless one
     overload: str  # a load that needs a fix
-    limit: float | None = None  # the load that --max must find, within 5%
+    limit: Limit | None = None
 
 
 SYSTEMS = {
-    "helpdesk": System("events/helpdesk.yaml", "web", "1k/s", 840),
+    "helpdesk": System("events/helpdesk.yaml", "web", "1k/s", Limit(840)),
     "food": System("events/food.yaml", "api", "15500/s"),
-    "ads": System("events/ads.yaml", "ranker", "400k/s", BUSY_MOST * 375e3),
+    "ads": System("events/ads.yaml", "ranker", "400k/s", Limit(375e3, BUSY_MOST)),
     # The searches were not tuned on these.
-    "tickets": System("large_plans/tickets.yaml", "app", "3400/s", BUSY_MOST * 3200),
-    "search": System("large_plans/search.yaml", "app", "68k/s", BUSY_MOST * 64e3),
-    "pixels": System("large_plans/pixels.yaml", "app", "1.7M/s", BUSY_MOST * 1.6e6),
+    "tickets": System("large_plans/tickets.yaml", "app", "3400/s", Limit(3200, BUSY_MOST)),
+    "search": System("large_plans/search.yaml", "app", "68k/s", Limit(64e3, BUSY_MOST)),
+    "pixels": System("large_plans/pixels.yaml", "app", "1.7M/s", Limit(1.6e6, BUSY_MOST)),
 }
+# A limit on p99, and the load at which large_plans/latency_limits.py crosses it. Both were fixed before any search.
+LATENCIES = {"tickets": ("31ms", 2836), "search": ("43ms", 56_200), "pixels": ("27ms", 1_362_000)}
 
 
 @dataclasses.dataclass(frozen=True)
 class Question:
     arguments: str
     events_max: float
-    limit: float | None = None
+    limit: Limit | None = None
 
 
 QUESTIONS = {
@@ -51,6 +61,10 @@ QUESTIONS = {
     for kind, options, events_max, limit in (("max", "--max load", 20e6, one.limit),
                                              ("fix", f"--fix --set load={one.overload}", 20e6, None),
                                              ("survive", f"--survive 'any 1 of {one.tier}'", 30e6, None))
+} | {
+    f"{name}-latency": Question(f"{shlex.quote(str(HERE / SYSTEMS[name].file))} --max load --set p99={p99} --json",
+                                20e6, Limit(load))
+    for name, (p99, load) in LATENCIES.items()
 } | {
     "helpdesk-plan": Question(f"{shlex.quote(str(HERE / SYSTEMS['helpdesk'].file))} --page plan.html", 25e6),
     "afternoon-plan": Question("planning/afternoon --json", 60e6),
@@ -70,11 +84,13 @@ def judge(napkin: pathlib.Path, name: str) -> bool:
     events = report.get("events_to_first") or report["events"]
     first = next((one["events"] for one in report.get("so_far", []) if one["has_run"]), 0)
     is_of_outage = ("the first trials", first) in [(one["runs"], one["events"]) for one in report.get("so_far", [])]
-    load = report.get("load")
-    is_right = ended.returncode in (0, 1) and (not question.limit or abs((load or 0) / question.limit - 1) <= 0.05)
+    load, limit = report.get("load"), question.limit
+    is_right = ended.returncode in (0, 1) and (not limit or abs((load or 0) / (limit.share * limit.load) - 1) <= 0.05)
     holds = is_right and (first <= FIRST_EVENTS_MAX or is_of_outage)
     word = "MISSED" if not holds else "met" if events <= question.events_max and first <= FIRST_EVENTS_MAX else "late"
     answer = f"{load:,.0f}/s" if load else " ".join(report["fixes"][0]["settings"]) if report.get("fixes") else ""
+    if load and limit:
+        answer += f", {load / limit.load - 1:+.1%} from {limit.load:,.0f}/s"
     print(f"{word:7}{name:17}{first:12,}{events:13,}{question.events_max:12,.0f}{ended.returncode:7}  {answer}",
           flush=True)
     return holds

@@ -1,10 +1,11 @@
 # The CPU of the shards of catalogue is full at 64,000/s: 13 shards x 8 cores / (25% misses x 6.5ms = 1.625ms) = 64,000/s.
 # At that load, app is 51% busy: 64,000/s x 3ms = 192 of 376 cores.
 # The cache is about 14% busy: 64,000/s x (50us + 25% x 50us) = 4 of 28 cores.
+# With p99=43ms, the limit is 56,200/s (latency_limits.py). Each server of app and each shard is an M/M/8 queue.
 napkin: 1
 name: Product search
 about: A cache answers three of four searches. Each of the others reads one shard of the catalogue.
-params: {load: 40000/s}
+params: {load: 40000/s, p99: 600ms}
 regions: {home: {zones: 3}}
 components:
   shoppers:
@@ -37,5 +38,5 @@ components:
     read: {exponential: 6.5ms}
 run: {duration: 20s, warm_up: 2s}
 expect:
-  - p99(search) < 600ms
+  - p99(search) < {p99}
   - error_rate(search) < 1%
