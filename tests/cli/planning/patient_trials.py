@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -176,6 +177,17 @@ class Stops(Case):
                 process.send_signal(signal.SIGINT)
                 self.assertIn("so far: 40/s met", process.communicate()[0])
                 self.assertEqual(process.returncode, 130)
+
+    def test_a_long_wait_for_the_end_of_an_outage_is_announced(self):
+        """A silent server keeps its share until the next check. At 1,000 requests a second, two hours are over 30M
+        events, and three minutes are not. The budget ends the wait."""
+        line = r"Requests still suffer without web\[\d\]\. Seeing whether that ends takes about \d[\d.]* \w+\."
+        question = ("--survive=any 1 of web", "--set=load=1k/s", "--set=web.cores=4", "--set=users.timeout=1s",
+                    "--max-events=500k", "-j1")
+        for options, count in (["--set=web.client.check.every=2h"], 1), ([], 0):
+            with self.subTest(options), self.start(WEB, *question, *options) as process:
+                errors = " ".join(process.communicate()[1].split())
+                self.assertEqual((len(re.findall(line, errors)), process.returncode), (count, 4), errors)
 
     def test_a_budget_keeps_the_judged_cases(self):
         self.assertRegex(self.plan(4, DRAIN, "--survive=any 1 of worker, db", "--max-events=100k", "-j1"),
