@@ -66,6 +66,23 @@ effects:
   A round of redis-py takes 1 s:
     {of: redis_cluster, in: *all_die, measure: failed(write) == 0, within: 3,
      gives: [[{cluster_error_retry_attempts: 1}, 80]]}
+  Of 400 commands, Redis runs 200, keeps one for each client, and rejects the rest:
+    of: redis
+    in: {users: {timeout: 1min}, it: {put: 100ms}}
+    measure: failed(put) == 0
+    within: 2
+    gives: [[{}, 0], [{maxclients: 5}, 195], [{maxclients: 50}, 150]]
+  Idle connections count for maxclients, so one of three callers gets none:
+    of: redis_sentinel
+    in: &three_connections
+      users: {calls: web.page}
+      web: {client: {balance: round_robin}, on: {page: [{call: it.write, connections: {min: 1, max: 1}}]}}
+    measure: error_rate(page) < 1%
+    within: 0.02
+    gives: [[{maxclients: 2}, 0.333], [{maxclients: 3}, 0]]
+  A node of a cluster counts idle connections too:
+    {of: redis_cluster, in: *three_connections, measure: error_rate(page) < 1%, within: 0.02,
+     gives: [[{shards: 1, maxclients: 2}, 0.333], [{shards: 1, maxclients: 3}, 0]]}
   A level needs its share of the copies, two of which are dead:
     of: cassandra
     in: {duration: 4s, timeline: [{at: 1s, kill: "it[0]"}, {at: 1s, kill: "it[1]"}]}
@@ -119,12 +136,29 @@ effects:
     measure: lag(it) < 1s
     within: 1
     gives: [[{heartbeat: 2}, 5]]
+  Each of 21 stuck messages goes to another worker 30 s after its timeout, so 12 or 7 times in 420 s:
+    of: rabbitmq
+    in:
+      users: {arrivals: {constant: 5/s}}
+      it: {consumers: [{call: web.page, workers: 300}]}
+      web: {on: {page: [{wait: 1h}]}}
+      timeline: [{at: 4.3s, kill: users}]
+      duration: 430s
+    measure: arrival_rate(web, after 10s) > 1/s
+    within: 0.01
+    gives: [[{}, 0], [{consumer_timeout: 5000}, 0.6], [{consumer_timeout: 30000}, 0.35]]
   A full queue drops its oldest messages, unless it rejects new ones:
     of: rabbitmq
-    in: {duration: 5s, timeline: [{at: 0s, kill: web}]}
+    in: &no_consumer {duration: 5s, timeline: [{at: 0s, kill: web}]}
     measure: lost(it) == 0
     within: 2
     gives: [[{x-max-length: 10}, 90], [{max-length: 10, x-overflow: reject-publish}, 0]]
+  A stream keeps 10 of 100 messages, and discards the old ones:
+    {of: nats, in: *no_consumer, measure: lost(it) == 0, within: 2,
+     gives: [[{MaxMsgs: 10}, 90], [{MaxMsgs: 10, discard: old}, 90], [{MaxMsgs: 10, discard: new}, 0]]}
+  The publisher learns only of discarded new messages:
+    {of: nats, in: *no_consumer, measure: failed(publish) == 0, within: 2,
+     gives: [[{MaxMsgs: 10, discard: old}, 0], [{MaxMsgs: 10, discard: new}, 90], [{discard: new}, 0]]}
   The attempts of boto3 include the first one:
     {of: sqs, in: *all_die, measure: failed(publish) == 0, within: 3, gives: [[{max_attempts: 1}, 100]]}
   The retries of NATS end after 5 s:
@@ -165,6 +199,9 @@ doubts:
   - [kafka, {replicas: 1, leader.imbalance.check.interval.seconds: 60}, 0]
   - [patroni, {replicas: 1, synchronous_node_count: 1}, 0]
   - [rabbitmq, {message-ttl: 0, delivery-limit: -1, x-max-length-bytes: 1000}, 3]
+  - [nats, {discard: new, MaxMsgs: 10}, 1]
+  - [nats, {discard: new, MaxMsgs: 10, retention: workqueue}, 0]
+  - [nats, {discard: old, MaxMsgs: 10}, 0]
   - [sqs, {VisibilityTimeout: 0}, 1]
   - [envoy, {lb_policy: LOAD_BALANCING_POLICY_CONFIG}, 1]
   - [haproxy, {timeout tunnel: 1h}, 0]
