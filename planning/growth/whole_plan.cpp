@@ -413,6 +413,7 @@ WholePlan make_whole_plan(Trials& trials,
   });
   if (const std::optional<Guess> best = trials.best_so_far()) {
     plan.best_so_far = best->finding.empty() ? best : plan.guess;
+    plan.finding_so_far = best->finding.empty() ? std::nullopt : best;
   }
   std::erase_if(plan.curve, [](const LoadPoint& one) { return one.load == 0; });  // not finished
   plan.stop_reason = trials.stop_reason();

@@ -144,6 +144,7 @@ struct WholePlan {
   std::optional<DeadEnd> unavailable{};
   std::optional<Guess> guess{};              ///< for the busiest month
   std::optional<Guess> best_so_far{};        ///< likewise, if the plan was stopped
+  std::optional<Guess> finding_so_far{};     ///< what its runs had shown until then
   std::optional<Alternative> alternative{};  ///< to the first purchase
   /// The resource that tells when to order next, in the last month before that. Without a later
   /// purchase: the fullest one in the last month of the plan.

@@ -194,6 +194,8 @@ void add_unfinished_decision(const WholePlan& plan, Findings& answer) {
   answer.say(stopped_text(plan.stop_reason, plan.best_so_far, plan.currency));
   if (!plan.steps.empty()) {
     add_decision(plan, answer);
+  } else if (plan.finding_so_far) {
+    answer.say(guess_text(plan.finding_so_far, plan.currency));
   }
 }
 
