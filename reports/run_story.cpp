@@ -285,7 +285,7 @@ class StoryTeller {
       // The long waits of an overload count as usual, and so hide an outage.
       const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since &&
                              !is_overloaded_before(event.since);
-      const bool is_calm = is_judged && !meets_episode(event);
+      const bool is_calm = is_judged && !meets_episode(event) && event.idle_because.empty();
       const ExpectationResult* const missed = is_calm ? missed_at_target(result_, event) : nullptr;
       if (missed != nullptr && entries.size() < kOwnLinesMax &&
           entries.insert(event.entry).second) {
@@ -306,6 +306,8 @@ class StoryTeller {
                         (end && is_brief ? ", until " + length_text(*end) : "")));
         if (is_calm) {
           add(event.since, "It caused no outage.");
+        } else if (!event.idle_because.empty()) {
+          add(event.since, "That changed nothing.");
         }
         if (end && !is_brief) {
           add(*end, as_sentence(end_clause(event)));

@@ -87,6 +87,14 @@ void declare_instance_limits(Declaration<Balancer::Options>& keys) {
           "service has an idle_timeout too; default: never")
       .setting()
       .less("failures");
+  keys.duration("quiet_timeout", &Options::quiet_timeout)
+      .more_than("0s")
+      .role(KeyRole::kPeriod)
+      .help(
+          "it closes the connection of a device to a push service that has carried no message and "
+          "no heartbeat for this long; default: timeout with streams, or else never")
+      .setting()
+      .more("failures", "the connections of vanished devices stay open for longer");
 }
 
 void declare_failure_handling(Declaration<Balancer::Options>& keys) {
@@ -232,6 +240,8 @@ Profile Balancer::profile(const Options& options) {
   Profile profile = options.fleet.host.profile("replicas", options.fleet.replicas);
   profile.caller_pool = caller_pool_of(options.fleet.client);
   profile.has_affinity = options.fleet.has_affinity();
+  profile.quiet_timeout =
+      options.quiet_timeout || !options.streams ? options.quiet_timeout : options.timeout;
   for (const CallReference& call : options.to) {
     profile.operations.push_back({.name = call.operation,
                                   .works = {{options.cost}},

@@ -44,6 +44,7 @@ class Balancer final : public WithClients<> {
     std::optional<Duration> queue_timeout;
     std::optional<std::int64_t> backups;
     std::optional<Duration> idle_timeout;
+    std::optional<Duration> quiet_timeout;
 
     /// All instances get requests while a smaller share of them is healthy.
     [[nodiscard]] double panic_share() const {

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "models/common/client/handshake_end.h"
 #include "models/common/client/idle_end.h"
 #include "sim/net/model_path.h"
 
@@ -217,6 +218,17 @@ Time Balancer::Machine::end_of_attempt(const Packet& packet) const {
 }
 
 Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
+  return lasting_ != nullptr && !has_handshake_end(request) ? forward_handshake(request, packet)
+                                                            : forward(request, packet);
+}
+
+/// For a caller that is no device of the push service, such as a call of `connect` in the load.
+Task<Reply> Balancer::Machine::forward_handshake(Request request, Packet& packet) {
+  set_handshake_end(request, packet.awaited_until());
+  co_return co_await forward(request, packet);
+}
+
+Task<Reply> Balancer::Machine::forward(const Request& request, Packet& packet) {
   const Duration cost = options_.cost.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
   if (outcome != ServiceOutcome::kServed) {
@@ -275,8 +287,8 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
     }
     ++retries_;
     retry.emplace(retrying_);
-    note_path(host(), "retried");
-    if (chosen == tried.back() && *status == Status::kRefused) {
+    note_retry();
+    if (chosen == tried.back() && *status == Status::kRefused && waits_before_same()) {
       const Time refused = now();
       co_await host().sleep(retry_.wait);
       host().note(request.trace, TimeCause::kRetry, refused);
@@ -346,6 +358,20 @@ bool Balancer::Machine::may_retry(const Request& request,
               .attempts = static_cast<std::int64_t>(attempts),
               .age = age,
               .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0});
+}
+
+void Balancer::Machine::note_retry() const {
+  note_path(host(), "retried");
+  if (options_.fleet.has_affinity() && retry_.to == BalancerRetryKeys::To::kOther) {
+    note_path(host(), "retried_by_hash");
+  }
+}
+
+/// A retry that is meant for another instance does not wait, even if it returns to the same one
+/// because only that has room. So a dead instance, whose slots are free again at once, uses up the
+/// retries of all requests that the others cannot take.
+bool Balancer::Machine::waits_before_same() const {
+  return retry_.to != BalancerRetryKeys::To::kOther || uplink_->available() <= 1;
 }
 
 /// Null if no instance is left. `tried` has those of its attempts.

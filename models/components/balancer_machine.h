@@ -54,6 +54,8 @@ class Balancer::Machine final : public Endpoint {
     return options_.cancels ? packet.awaited_until() : kTimeMax;
   }
 
+  Task<Reply> forward(const Request& request, Packet& packet);
+  Task<Reply> forward_handshake(Request request, Packet& packet);
   [[nodiscard]] Time end_of_attempt(const Packet& packet) const;
   void connect_uplink(const Directory& directory);
   [[nodiscard]] std::optional<Status> learn(const Request& request,
@@ -65,6 +67,8 @@ class Balancer::Machine final : public Endpoint {
                                Status status,
                                std::size_t attempts,
                                Duration age) const;
+  void note_retry() const;
+  [[nodiscard]] bool waits_before_same() const;
   [[nodiscard]] Endpoint* choose_for_retry(const Request& request,
                                            const std::vector<Endpoint*>& tried);
   [[nodiscard]] Task<Reply> send_on_idle_connection(const Request& request,

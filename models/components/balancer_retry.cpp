@@ -37,11 +37,13 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
       .otherwise("untried")
       .help(
           "the instance for a retry; untried: one that this request has not failed at; other: not "
-          "the last one, unless no other is left; any: a new choice")
+          "the last one, unless no other has room; any: a new choice")
       .design();
   keys.duration("wait", &Keys::wait)
       .otherwise("0s")
-      .help("wait before a retry at the instance that has just refused the connection")
+      .help(
+          "wait before a retry at the instance that has just refused the connection; with to: "
+          "other, only if all others are out")
       .setting();
   keys.duration("within", &Keys::within)
       .more_than("0s")

@@ -106,6 +106,8 @@ class Servers final : public ShardedStore {
   void report_notices(Notices& notices) const override;
   void report_slow_processes(SlowProcesses& processes) const override;
 
+  [[nodiscard]] structures::IdRange id_range() const override { return plan_.id_range; }
+
   [[nodiscard]] bool writes(OperationId) const override { return false; }
 
   [[nodiscard]] std::string_view name_of(OperationId operation) const override {
@@ -227,7 +229,8 @@ Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const S
                       ? ShardedStore::works_of_change(work, keys.work, keys.replication)
                       : std::vector<Profile::Work>{{work}},
          .shard_key = operation.any_server ? ShardKey::kNone : ShardKey::kKey,
-         .returns_list = operation.returns_list()});
+         .returns_list = operation.returns_list(),
+         .asked_share = 1 / static_cast<double>(plan.id_range.ids)});
     if (operation.logged) {
       planner.writes.push_back(operation.name);
     }

@@ -11,10 +11,10 @@ gaps:
     when: [connections > 1M]
     hides_limit: true
   - what: >-
-      A connection has no send buffer. A real server must block, drop messages or close the connection when a device
-      reads too slowly.
+      The send buffer of a connection has no limit here. A real server must block, drop messages or close the connection
+      when a device reads too slowly: write `send_buffer`, and stall devices with `stalled_devices`.
     kinds: [push_service]
-    when: [slow_device, callee_hung]
+    when: [slow_device and without send_buffer, callee_hung]
   - what: >-
       Devices know the list of servers and their numbers of connections, as if an ideal balancer stood in front. A real
       one may send them to a hung server for longer: name it in `through`.

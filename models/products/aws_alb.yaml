@@ -71,6 +71,8 @@ values:
     basis: assumed
     note: The idle timeout limits the time without data, and not the whole transfer.
 keeps:
+  - keys: [quiet_timeout]
+    why: The idle timeout closes each connection without data.
   - keys: [max_requests, queue_timeout, backups]
     why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [counts_connecting]

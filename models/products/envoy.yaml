@@ -109,6 +109,11 @@ values:
     value: end
     basis: assumed
     note: The interval begins when a check has ended.
+  - key: quiet_timeout
+    value: 5min
+    setting: stream_idle_timeout
+    basis: documented
+    source: Envoy documentation, How do I configure timeouts
 keeps:
   - keys: [streams]
     why: The timeout of a route covers the whole reply.
@@ -165,6 +170,7 @@ settings:
   - {name: RouteAction.timeout, key: "retry?.within", unit: s, means: {"0": 1d}, example: 5s}
   - {name: per_try_timeout, aliases: [retry_policy.per_try_timeout], key: timeout, unit: s, means: {"0": keep},
      only_shortens: true, example: 2s}
+  - {name: stream_idle_timeout, key: quiet_timeout, unit: s, means: {"0": 365d}, example: 600s}
   - {name: Cluster.connect_timeout, key: connect_timeout, unit: s, example: 1s}
   - {name: base_ejection_time, aliases: [outlier_detection.base_ejection_time], key: eject_for, unit: s, example: 10s}
   - {name: outlier_detection, key: eject_for, implied: true, means: {"false": keep, "null": keep, "*": 30s},

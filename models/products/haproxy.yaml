@@ -91,6 +91,8 @@ keeps:
     why: They are off by default. Several backups share the load, as with option allbackups.
   - keys: [counts_connecting]
     why: napkin assumes that a request counts as load from the choice of its server on.
+  - keys: [quiet_timeout]
+    why: Without timeout tunnel, timeout server also closes a quiet WebSocket.
   - keys: [cancels]
     why: Without option abortonclose, an attempt outlasts its caller.
   - keys: [next_server, retry.within, retry.at_once]
@@ -107,9 +109,9 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      The model ignores that, with algorithms other than roundrobin, option redispatch changes the server only for the
-      last retry.
-    when: [retried]
+      With option redispatch, the first retry goes to another server. With a hash as its algorithm, HAProxy does that
+      only for the last one, after two pauses of 1 s.
+    when: [retried_by_hash]
   - what: Requests above the limit are rejected, whereas HAProxy lets those above the global maxconn wait.
     when: [busy_requests]
   - what: >-
@@ -130,6 +132,10 @@ settings:
   - {name: global.maxconn, key: requests, means: {"0": keep}, at_most: "1000000", example: 4096}
   - {name: timeout queue, key: queue_timeout, unit: ms, means: {"0": keep}, example: 2s}
   - {name: timeout server, key: timeout, unit: ms, means: {"0": 1d}, example: 30s}
+  - {name: timeout tunnel, key: quiet_timeout, unit: ms, means: {"0": keep}, example: 1h}
+  - {name: timeout client, key: quiet_timeout, unless: timeout tunnel, unit: ms, means: {"0": keep},
+     at_most: server, names: {server: [timeout server, 50s]}, example: 30s}
+  - {name: timeout client, when: timeout tunnel, means: {"*": keep}, example: 30s}
   - {name: timeout check, key: check.timeout, unit: ms, means: {"0": keep}, example: 500}
   - {name: retries, key: retry.retries, example: 2}
   - {name: retry-on, key: retry.after, words: true, example: all-retryable-errors,
@@ -160,5 +166,5 @@ settings:
   - {name: option allbackups, means: {"true": keep}, example: false}
 not_modelled: [minconn, fullconn, fastinter, downinter, observe, on-error, error-limit, on-marked-down,
                pool-purge-delay, option tcp-check, nbthread]
-harmless: [timeout client, timeout http-request, timeout http-keep-alive, timeout client-fin, timeout server-fin,
-           timeout tunnel, option splice-auto, option http-keep-alive]
+harmless: [timeout http-request, timeout http-keep-alive, timeout client-fin, timeout server-fin,
+           option splice-auto, option http-keep-alive]

@@ -92,6 +92,8 @@ values:
     basis: assumed
     note: proxy_read_timeout limits the pause between two reads, and not the whole transfer.
 keeps:
+  - keys: [quiet_timeout]
+    why: proxy_read_timeout also closes a WebSocket that is quiet in both directions.
   - keys: [max_requests, queue_timeout, backups]
     why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [counts_connecting]

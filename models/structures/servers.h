@@ -5,6 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/structures/id_range.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/trials.h"
 #include "sim/history/store_history.h"
@@ -33,6 +34,8 @@ class StructureServers : public Component {
 
   /// The age of the oldest change that a replica has not applied; nothing without replicas.
   [[nodiscard]] virtual Reading lag() const = 0;
+
+  [[nodiscard]] virtual IdRange id_range() const { return {}; }
 };
 
 /// The measures that all replicated stores have in common.

@@ -9,6 +9,7 @@
 #include <string_view>  // string_view
 #include <vector>       // vector
 
+#include "models/structures/id_range.h"
 #include "models/structures/servers.h"
 #include "models/structures/structure.h"
 #include "sim/component/component_kind.h"
@@ -43,6 +44,7 @@ struct StructurePlan {
   std::map<std::string, Law> works{};
   /// Distributes the keys over a number of shards; empty if `shard_by` does.
   std::function<ShardOfKey(std::size_t shards)> placement{};
+  IdRange id_range{};
 
   /// The rows of that component; 0 without one.
   [[nodiscard]] std::uint64_t rows(const Directory& directory) const {
@@ -146,6 +148,7 @@ class StructureMeasures {
 /// - `static std::uint64_t rows(const Options&)`, the rows that others may refer to;
 /// - `static std::map<std::string, Law> works(const Options&)`, see StructurePlan;
 /// - `static ShardOfKey placement(const Options&, std::size_t shards)`, see StructurePlan;
+/// - `static IdRange id_range(const Options&)`, if its callers give out ids themselves;
 /// - an option `of`, if its data refers to the rows of another component.
 template <class S>
 class StructureRegistration {
@@ -243,6 +246,9 @@ class StructureRegistration {
     }
     if constexpr (requires { S::placement(options, 1); }) {
       plan.placement = [options](std::size_t shards) { return S::placement(options, shards); };
+    }
+    if constexpr (requires { S::id_range(options); }) {
+      plan.id_range = S::id_range(options);
     }
     if constexpr (requires { options.of; }) {
       plan.of = options.of;

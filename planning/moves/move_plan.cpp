@@ -28,6 +28,7 @@ class MovePlanning {
   MovePlanning(Trials& trials,
                const std::vector<std::string>& settings,
                std::function<bool(const Expectation&)> judges,
+               MoveRuns::Preparations& preparations,
                MoveReport& report)
       : trials_(trials),
         judges_(std::move(judges)),
@@ -35,7 +36,7 @@ class MovePlanning {
         report_(report),
         written_(trials.written(settings)),
         load_(written_.plan, report.move),
-        runs_(trials, report.move, settings) {
+        runs_(trials, report.move, settings, preparations) {
     std::erase_if(written_.plan.expectations, describes_phase);
   }
 
@@ -362,12 +363,13 @@ std::set<std::size_t> plan_step(Trials& trials,
                                 const std::vector<std::string>& sizes,
                                 const std::function<bool(const Expectation&)>& judges,
                                 const PriceBook& prices,
+                                MoveRuns::Preparations& preparations,
                                 MoveReport& report) {
   if (report.move.copies() || report.move.plan.size_before > 0) {
     report.monthly_dollars = monthly_cost_of(
         report.move, joined(joined(settings, {"timeline=[]"}), sizes), trials, prices);
   }
-  MovePlanning planning(trials, settings, judges, report);
+  MovePlanning planning(trials, settings, judges, preparations, report);
   planning.run(prices);
   return planning.entries();
 }

@@ -10,6 +10,7 @@
 #include "planning/cost/price_book.h"
 #include "planning/moves/move_forecast.h"
 #include "planning/moves/move_losses.h"
+#include "planning/moves/move_runs.h"
 #include "planning/moves/move_verdicts.h"
 
 namespace napkin::planning {
@@ -73,6 +74,7 @@ std::set<std::size_t> plan_step(Trials& trials,
                                 const std::vector<std::string>& sizes,
                                 const std::function<bool(const Expectation&)>& judges,
                                 const PriceBook& prices,
+                                MoveRuns::Preparations& preparations,
                                 MoveReport& report);
 
 }  // namespace napkin::planning

@@ -46,7 +46,10 @@ bool raises_peak(const ScenarioPlan& plan, const TimelineEntry& entry, const Tim
 
 }  // namespace
 
-MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> settings)
+MoveRuns::MoveRuns(Trials& trials,
+                   TimelineMove move,
+                   std::vector<std::string> settings,
+                   Preparations& known)
     : trials_(trials), move_(std::move(move)), settings_(std::move(settings)) {
   constexpr double kEventsOfStretch = 2e6;
   const ScenarioPlan written = trials_.written(settings_).plan;
@@ -62,7 +65,7 @@ MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> s
     }
   }
   for (const auto& [time, index] : earlier) {
-    prepare_with(written.keys.timeline[index], index);
+    prepare_with(written.keys.timeline[index], index, known);
   }
   start_ =
       std::max<Duration>(written.keys.run.warm_up.length, prepared_ + 1s) + kQuietTime + absence_;
@@ -88,11 +91,15 @@ MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> s
                                time_for_events(quiet_, kEventsOfStretch)));
 }
 
-void MoveRuns::prepare_with(const TimelineEntry& entry, std::size_t index) {
+void MoveRuns::prepare_with(const TimelineEntry& entry, std::size_t index, Preparations& known) {
   const Time at = earlier_[index] = std::max<Time>(prepared_, 1s);
   const bool is_fault = !entry.kind->traits.is_planned;
   const Time last = at + (is_fault ? std::min(move_.at - entry.when.at.value_or(0s), kAbsenceMost)
                                    : kFlowsWithin);
+  if (const auto found = known.find({earlier_, last}); found != known.end()) {
+    prepared_ = found->second;
+    return;
+  }
   prepared_ = last + 2 * kAbsenceMost;
   start_ = flowing_ = prepared_ + absence_;
   CompiledScenario pilot = load({});
@@ -109,6 +116,7 @@ void MoveRuns::prepare_with(const TimelineEntry& entry, std::size_t index) {
                ? std::nullopt
                : std::optional(in_whole_seconds((seen.duration - at) / 10));
   });
+  known[{earlier_, last}] = prepared_;
 }
 
 EventOutcome MoveRuns::outcome_since(const RunResult& run, Time since) {

@@ -20,8 +20,15 @@ class MoveRuns {
   /// Returns the length of the next stretch; nothing ends the run.
   using Watch = std::function<std::optional<Duration>(const RunResult& stretch)>;
 
+  /// When a series of earlier entries has ended, by their times in the runs and the longest wait.
+  /// The steps of a plan share it, since each repeats the changes before it.
+  using Preparations = std::map<std::pair<std::map<std::size_t, Time>, Time>, Time>;
+
   /// Runs until the first data flows, which shows how long a stretch must be.
-  MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> settings);
+  MoveRuns(Trials& trials,
+           TimelineMove move,
+           std::vector<std::string> settings,
+           Preparations& known);
 
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings,
                                       const std::vector<Fault>& faults = {}) const;
@@ -63,7 +70,7 @@ class MoveRuns {
 
  private:
   /// Runs the entry after those before it, to see when the next one may begin.
-  void prepare_with(const TimelineEntry& entry, std::size_t index);
+  void prepare_with(const TimelineEntry& entry, std::size_t index, Preparations& known);
 
   Trials& trials_;
   TimelineMove move_;

@@ -108,6 +108,7 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
   }
   trials.until_stopped([&] {
     std::vector<std::string> sizes;
+    MoveRuns::Preparations preparations;
     std::map<std::string, double> free_from;  // by store
     for (std::size_t index = 0; index < moves.size(); ++index) {
       const TimelineMove& move = moves[index];
@@ -116,7 +117,7 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
       const auto judges = [&](const Expectation& one) {
         return belongs_to_step(one, moves, index, step.calendar);
       };
-      entries.merge(plan_step(trials, settings, sizes, judges, prices, step));
+      entries.merge(plan_step(trials, settings, sizes, judges, prices, preparations, step));
       free_from[move.component] = std::isfinite(step.calendar.switched) && !move.rolled_back_by
                                       ? step.calendar.switched
                                       : step.calendar.start;

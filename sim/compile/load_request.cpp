@@ -96,15 +96,22 @@ std::vector<Setting> spelled_out(const LoadRequest& request,
   std::vector<Setting> all;
   for (const Setting& setting : settings) {
     Diagnostics found_later;
-    if (!may_be_short(setting) ||
-        has_own_meaning(setting, load_tree(request, all, found_later).root)) {
-      all.push_back(setting);
-      continue;
-    }
+    const bool is_short = may_be_short(setting) &&
+                          !has_own_meaning(setting, load_tree(request, all, found_later).root);
+    const bool is_load = setting.path == "load";
     CompiledScenario so_far;
-    read_into(so_far, request, all, found_later);
-    if (!so_far.plan.parts.empty()) {
+    if (is_short || is_load) {
+      read_into(so_far, request, all, found_later);
+    }
+    if (!is_short) {
+      all.push_back(setting);
+    } else if (!so_far.plan.parts.empty()) {
       all = joined(std::move(all), long_settings(setting, so_far.plan, notes, diagnostics));
+    }
+    if (is_load && has_several_loads(so_far.plan)) {
+      CompiledScenario scaled;
+      read_into(scaled, request, all, found_later);
+      note_other_users(setting, so_far.plan, scaled.plan, notes);
     }
   }
   return all;

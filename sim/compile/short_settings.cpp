@@ -1,6 +1,9 @@
 #include "sim/compile/short_settings.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -8,6 +11,7 @@
 #include "sim/model/load_parameter.h"
 #include "sim/spec/address_book.h"
 #include "sim/spec/fault.h"
+#include "sim/spec/timeline_entry.h"
 
 namespace napkin {
 
@@ -23,27 +27,80 @@ double load_factor_in(const Setting& setting) {
              : 0;
 }
 
-/// The first server of a component, or the primary of its first shard. Any other address stays.
-std::string one_server_named(const std::string& name, const ScenarioPlan& plan) {
+/// True if an entry of the timeline has killed this server for some of the time of `fault`.
+bool is_dead_during(const std::string& server, const Fault& fault, const ScenarioPlan& plan) {
+  const auto end_of = [](Time at, std::optional<Duration> length) {
+    return length ? add_saturating(at, *length) : kTimeMax;
+  };
+  return std::ranges::any_of(plan.keys.timeline, [&](const TimelineEntry& entry) {
+    const std::optional<Address> killed = parse_address(entry.verb->target());
+    return entry.kind->name() == "kill" && entry.when.at && killed && matches(*killed, server) &&
+           *entry.when.at < end_of(fault.at, fault.length) &&
+           fault.at < end_of(*entry.when.at, entry.when.lasting);
+  });
+}
+
+/// The first server of a component that is alive, or the primary of its first shard if a replica
+/// takes over that role. Any other address stays.
+std::string one_server_of(const Fault& fault, const ScenarioPlan& plan) {
   const ScenarioPlan::Part* const part =
       find_in(plan.parts, true, [&](const ScenarioPlan::Part& one) {
-        return one.name == name || plan.common_name(one) == name;
+        return one.name == fault.target || plan.common_name(one) == fault.target;
       });
   if (part == nullptr) {
-    return name;
+    return fault.target;
   }
-  std::string address = part->name;
-  for (const InstanceStep& step : part->plan.profile.instance_steps) {
-    address += find_in(step.roles, "primary") != nullptr ? ".primary"
-               : step.name.empty()                       ? "[0]"
-                                                         : "." + step.name + "[0]";
+  const std::vector<InstanceStep>& steps = part->plan.profile.instance_steps;
+  const auto is_role = [](const InstanceStep& step) {
+    return find_in(step.roles, "primary") != nullptr;
+  };
+  const auto server = [&](std::int64_t number) {
+    std::string address = part->name;
+    for (const InstanceStep& step : steps) {
+      const std::int64_t count = is_role(step) ? 1 : std::max<std::int64_t>(step.count, 1);
+      address +=
+          is_role(step)
+              ? ".primary"
+              : fmt::format("{}{}[{}]", step.name.empty() ? "" : ".", step.name, number % count);
+      number /= count;
+    }
+    return address;
+  };
+  const bool has_successor = std::ranges::any_of(
+      steps, [&](const InstanceStep& step) { return is_role(step) && step.count > 1; });
+  for (std::int64_t number = 0; !has_successor && number <= std::ssize(plan.keys.timeline);
+       ++number) {
+    if (!is_dead_during(server(number), fault, plan)) {
+      return server(number);
+    }
   }
-  return address;
+  return server(0);
+}
+
+Node node_of(const Setting& setting) {
+  return Node::scalar(
+      setting.value,
+      {std::make_shared<const Source>(Source{"--" + setting.path, setting.value}), 1, 1});
+}
+
+/// Requires: both are profiles of users.
+bool have_same_load(const Profile& one, const Profile& other) {
+  return one.load->scale.value == other.load->scale.value &&
+         std::ranges::equal(one.sources,
+                            other.sources,
+                            {},
+                            &Profile::Source::per_second,
+                            &Profile::Source::per_second) &&
+         std::ranges::equal(one.load->curve,
+                            other.load->curve,
+                            {},
+                            &LoadShape::Point::rate,
+                            &LoadShape::Point::rate);
 }
 
 std::optional<Fault> read_short_fault(std::string_view text, const ScenarioPlan& plan) {
   const RunKeys& run = plan.keys.run;
-  Fault fault{.target = one_server_named(std::string(take_until(text, "@")), plan),
+  Fault fault{.target = std::string(take_until(text, "@")),
               .at = (run.warm_up.length + run.duration) / 2};
   if (!text.empty()) {
     const Parsed<Quantity> since = parse_quantity(take_until(text, ".."), QuantityKind::kDuration);
@@ -54,6 +111,7 @@ std::optional<Fault> read_short_fault(std::string_view text, const ScenarioPlan&
     fault.at = Time(since->whole);
     fault.length = until ? std::optional(Time(until->whole) - fault.at) : std::nullopt;
   }
+  fault.target = one_server_of(fault, plan);
   return parse_address(fault.target) && fault.at >= Time(0) ? std::optional(fault) : std::nullopt;
 }
 
@@ -70,13 +128,54 @@ bool has_own_meaning(const Setting& setting, const Node& root) {
          setting.value == "null";
 }
 
+bool has_several_loads(const ScenarioPlan& plan) {
+  return std::ranges::count_if(plan.parts, [](const ScenarioPlan::Part& part) {
+           return part.plan.profile.load.has_value();
+         }) > 1;
+}
+
+void note_other_users(const Setting& setting,
+                      const ScenarioPlan& before,
+                      const ScenarioPlan& after,
+                      std::vector<Diagnostic>& notes) {
+  std::vector<std::string> left;
+  std::vector<std::string> closed;
+  bool scales_open_loop = false;
+  for (const ScenarioPlan::Part& part : before.parts) {
+    const Profile& old = part.plan.profile;
+    const ScenarioPlan::Part* const scaled = after.find_part(part.name);
+    if (!old.load || scaled == nullptr || !scaled->plan.profile.load) {
+      continue;
+    }
+    const bool is_same = have_same_load(old, scaled->plan.profile);
+    if (is_same || old.load->is_closed) {
+      add_once(is_same ? left : closed, before.common_name(part));
+    }
+    scales_open_loop = scales_open_loop || (!is_same && !old.load->is_closed);
+  }
+  const Node typed = node_of(setting);
+  const auto note = [&](const std::string& text, const std::string& subject) {
+    notes.push_back({typed.mark(), typed.length(), text, {}, NoticeCode::kAdvice, subject});
+  };
+  if (!left.empty() && (scales_open_loop || !closed.empty())) {
+    note(fmt::format("The load of {} stays as it is written, and is no part of the {}",
+                     fmt::join(left, ", "),
+                     setting.value),
+         left.front());
+  }
+  if (!closed.empty() && scales_open_loop && load_factor_in(setting) <= 0) {
+    note(fmt::format("The population of {} is scaled too, and its requests come on top of the {}",
+                     fmt::join(closed, ", "),
+                     setting.value),
+         closed.front());
+  }
+}
+
 std::vector<Setting> long_settings(const Setting& setting,
                                    const ScenarioPlan& plan,
                                    std::vector<Diagnostic>& notes,
                                    Diagnostics& diagnostics) {
-  const Node typed = Node::scalar(
-      setting.value,
-      {std::make_shared<const Source>(Source{"--" + setting.path, setting.value}), 1, 1});
+  const Node typed = node_of(setting);
   if (setting.path == "load") {
     Diagnostics mistakes;
     const double factor = load_factor_in(setting);

@@ -20,4 +20,14 @@ namespace napkin {
                                                  std::vector<Diagnostic>& notes,
                                                  Diagnostics& diagnostics);
 
+/// True if a setting `load` may leave some of the users as they are.
+[[nodiscard]] bool has_several_loads(const ScenarioPlan& plan);
+
+/// Names the users whom a setting `load` has left as they were, or has scaled without counting
+/// them.
+void note_other_users(const Setting& setting,
+                      const ScenarioPlan& before,
+                      const ScenarioPlan& after,
+                      std::vector<Diagnostic>& notes);
+
 }  // namespace napkin

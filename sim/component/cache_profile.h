@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/random/law.h"
+
 namespace napkin {
 
 /// The size of an object if nothing gives one.
@@ -50,10 +52,11 @@ struct SettledCache {
   struct Band {
     double first = 0;
     double keys = 1;
-    double present = 0;   ///< the probability that a key has a fresh object
-    double uses = 0;      ///< of a key, per second
-    double restarts = 0;  ///< of its time to live, per second, before that has ended
-    double stores = 0;    ///< per second, while the key has no fresh object
+    double present = 0;                 ///< the probability that a key has a fresh object
+    double uses = 0;                    ///< of a key, per second
+    double restarts = 0;                ///< of its time to live, per second, before that has ended
+    double stores = 0;                  ///< per second, while the key has no fresh object
+    std::vector<double> size_shares{};  ///< of its objects, by the entries of `sizes`
   };
 
   std::string name{};         ///< as in its profile
@@ -64,8 +67,9 @@ struct SettledCache {
   /// that the object had left, in equal steps from 0 to `eviction_seconds`. Empty if it is not
   /// full.
   std::vector<double> free_at_eviction{};
-  double objects = 0;  ///< of one server
-  double object_bytes = kUsualObjectBytes;
+  double objects = 0;                       ///< of one server
+  double object_bytes = kUsualObjectBytes;  ///< their mean, and the size of a key without a band
+  std::vector<Law> sizes{};  ///< one distribution for each way in which objects are stored
 };
 
 }  // namespace napkin

@@ -23,6 +23,8 @@ const Profile::Operation* Profile::find_operation(std::string_view name) const {
 std::vector<const CallReference*> Profile::references() const {
   std::vector<const CallReference*> references =
       collected(sources, [](const Source& source) { return &source.to; });
+  std::erase_if(references,
+                [](const CallReference* one) { return one->empty() && !one->operation.empty(); });
   for (const Operation& operation : operations) {
     for (const Call& call : operation.calls) {
       references.push_back(&call.to);

@@ -164,6 +164,7 @@ struct Profile {
     std::string key{};         ///< the formula of its key, such as "user"; empty if `passes_key`
     std::string reply_name{};  ///< by which steps refer to its reply
     double reply_passed = 0;   ///< the share of the operation's replies that have its reply's size
+    bool has_unknown_bytes = false;  ///< a formula gives them, and not the size of a reply
   };
 
   /// Steps that hold a unit of a limit together.
@@ -208,6 +209,9 @@ struct Profile {
     bool may_do_less = false;
     /// From this key on, it finds only what was written. Nothing unless it reads a store.
     std::optional<std::uint64_t> rows{};
+    std::optional<Law> reply_sizes{};  ///< if one distribution gives `reply_bytes`
+    /// A server that calls it sends a message only for this share of its calls.
+    double asked_share = 1;
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);
@@ -222,7 +226,7 @@ struct Profile {
 
   /// Requests that the component sends on its own.
   struct Source {
-    CallReference to;
+    CallReference to;             ///< without a component, an operation of its own
     double per_second = 0;        ///< the mean; 0 for a closed loop, which adapts to the replies
     bool is_poisson = false;      ///< independent of each other, at a constant rate, each sent once
     std::optional<Limit> pool{};  ///< that its connections come from
@@ -234,6 +238,7 @@ struct Profile {
     bool has_default_keys = false;  ///< the scenario says nothing about their popularity
     double think_ns = 0;            ///< of a closed loop: the mean pause after a reply
     bool is_regular = false;        ///< its requests are evenly spaced
+    bool states_new_keys = false;   ///< the scenario says how many keys are new, which may be none
   };
 
   /// The items of the price list that a provider charges.
@@ -287,6 +292,9 @@ struct Profile {
   double stated_bytes = 0;
   /// The memory that its open connections take on all instances together.
   double connection_bytes = 0;
+  bool has_connections = false;  ///< those of devices end at it
+  /// It closes a connection that passes through it, and has carried nothing for this time.
+  std::optional<Duration> quiet_timeout{};
   /// Components whose rows its data refers to from the start.
   std::vector<PartReference> rows_of{};
 

@@ -96,7 +96,7 @@ class BalanceSolver {
                          : seconds;
   }
 
-  /// An expired object takes room until it is evicted or read.
+  /// The room that they take. An expired object stays until it is evicted or read.
   [[nodiscard]] double objects(double eviction) const {
     double sum = 0;
     for (std::size_t band = 0; band < bands_.size(); ++band) {
@@ -107,7 +107,8 @@ class BalanceSolver {
               : eviction;
       const double odds =
           (key.fills + key.writes) * life(key, Lifetime::restarted(stay, uses(key)), 0);
-      sum += bands_[band].keys * odds / (1 + odds);
+      const double size = demand_.sizes.empty() ? 1 : demand_.sizes[band];
+      sum += size * bands_[band].keys * odds / (1 + odds);
     }
     return sum;
   }

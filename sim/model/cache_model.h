@@ -24,7 +24,8 @@ struct BandDemand {
 
 struct CacheDemand {
   std::vector<BandDemand> bands{};
-  std::optional<double> room{};  ///< objects
+  std::optional<double> room{};  ///< objects, or the unit of `sizes`
+  std::vector<double> sizes{};   ///< by band: the room that an object takes; empty: 1
   double fill_seconds = 0;       ///< from a miss until the object is stored
   SpacedReads spacing{};
 };

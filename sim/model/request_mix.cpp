@@ -99,6 +99,24 @@ double RequestMix::reply_bytes(const Traffic::Operation& operation) {
   return reply_bytes(traffic_.index_of(operation), 0);
 }
 
+Law RequestMix::reply_sizes(const Traffic::Operation& operation) {
+  constexpr double kRounding = 1e-6;
+  const double mean = reply_bytes(operation);
+  const Traffic::Operation* origin = &operation;
+  for (int depth = 0; origin != nullptr && depth < kPassedOnMax; ++depth) {
+    const Profile::Operation& own = *origin->profile;
+    if (own.reply_sizes && std::abs(own.reply_sizes->mean() - mean) <= kRounding * mean) {
+      return *own.reply_sizes;
+    }
+    const Traffic::Callee* const passed =
+        find_in(origin->callees, true, [&own](const Traffic::Callee& one) {
+          return own.forwards_reply || own.calls[one.call].reply_passed > 0;
+        });
+    origin = passed == nullptr ? nullptr : &traffic_.operations()[passed->operation];
+  }
+  return Law::constant(mean);
+}
+
 double RequestMix::reply_bytes(std::size_t operation, int depth) {
   const auto [known, is_new] = replies_.try_emplace(operation);
   if (!is_new || depth == kPassedOnMax) {

@@ -35,6 +35,14 @@ class RequestMix {
 
   [[nodiscard]] double reply_bytes(const Traffic::Operation& operation);
 
+  /// The distributions of the sizes of its requests.
+  [[nodiscard]] const DrawnShares& request_sizes(const Traffic::Operation& operation) {
+    return drawn(traffic_.index_of(operation));
+  }
+
+  /// That of its replies if one step or key gives it, and otherwise their mean.
+  [[nodiscard]] Law reply_sizes(const Traffic::Operation& operation);
+
  private:
   /// One way on which requests arrive: from a source, or by a call.
   struct Arrival {

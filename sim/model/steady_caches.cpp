@@ -5,6 +5,7 @@
 #include "sim/base/ranges.h"
 #include "sim/model/cache_model.h"
 #include "sim/model/durations.h"
+#include "sim/model/object_sizes.h"
 #include "sim/model/request_mix.h"
 
 namespace napkin {
@@ -24,10 +25,10 @@ struct CacheUse {
   double user_reads = 0;
   std::set<std::size_t> origins{};  ///< of all its requests
   std::vector<const Traffic::Cache*> in_front{};
-  double fill_seconds = 0;  ///< summed over the fills of a second
-  double sized_puts = 0;
-  double put_bytes = 0;  ///< summed over these
-  double fetched_bytes = 0;
+  double fill_seconds = 0;            ///< summed over the fills of a second
+  ObjectSizes stored{bands.size()};   ///< by requests that have a size
+  ObjectSizes fetched{bands.size()};  ///< the replies after a miss
+  bool has_unknown_sizes = false;
 
   void add(double BandDemand::* kind, const KeyMix& keys, double per_second) {
     all.*kind += per_second;
@@ -57,15 +58,10 @@ struct CacheUse {
     }
   }
 
-  void add_size(double bytes, double per_second) {
-    sized_puts += bytes > 0 ? per_second : 0;
-    put_bytes += bytes * per_second;
-  }
-
-  [[nodiscard]] double object_bytes() const {
-    return sized_puts > 0      ? put_bytes / sized_puts
-           : fetched_bytes > 0 ? fetched_bytes
-                               : kUsualObjectBytes;
+  [[nodiscard]] ObjectSizes sizes() const {
+    ObjectSizes all_sizes = stored;
+    all_sizes.fall_back_on(fetched);
+    return all_sizes;
   }
 
   [[nodiscard]] Obstacle obstacle() const {
@@ -81,6 +77,19 @@ struct CacheUse {
                : Obstacle::kNone;
   }
 };
+
+/// By band, how often these requests store an object. After a miss in `filled`, the other reads do
+/// not.
+std::vector<double> stores_of(const KeyMix& keys, double per_second, const Traffic::Cache* filled) {
+  constexpr double kMissesLeast = 1e-12;  // the first read always misses
+  std::vector<double> stores = keys.shares;
+  for (std::size_t band = 0; band < stores.size(); ++band) {
+    const bool is_after_miss = filled != nullptr && filled->is_known();
+    stores[band] *=
+        per_second * (is_after_miss ? std::max(filled->fetches[band], kMissesLeast) : 1);
+  }
+  return stores;
+}
 
 /// True if a condition or a loop may depend on the reply to this call.
 bool steers(const Profile::Operation& operation, const Profile::Call& call) {
@@ -107,8 +116,10 @@ class CacheBalancer {
         const std::string& name = called.profile->name;
         use_of(*cache).add_requests(
             name, flows.keys(source), source.per_second, {.may_be_more = source.per_second <= 0});
-        use_of(*cache).add_size(name == "put" ? source.profile->bytes.mean() : 0,
-                                source.per_second);
+        if (name == "put") {
+          use_of(*cache).stored.add(source.profile->bytes,
+                                    stores_of(flows.keys(source), source.per_second, nullptr));
+        }
       }
     }
     for (const Traffic::Operation& operation : traffic.operations()) {
@@ -121,20 +132,25 @@ class CacheBalancer {
   [[nodiscard]] Traffic::Cache balanced(const Traffic::Cache& before) {
     const CacheUse& use = use_of(before);
     Traffic::Cache cache{.part = before.part, .profile = before.profile, .reads = use.all.reads};
-    cache.object_bytes = use.object_bytes();
+    const ObjectSizes sizes = use.sizes();
+    cache.object_bytes = sizes.mean(collected(use.bands, &BandDemand::reads));
     if (const std::optional<double> stated = cache.profile->hit_ratio) {
       cache.miss_evenly(1 - *stated, bands_.size());
-      cache.contents = std::make_shared<SettledCache>(SettledCache{
+      SettledCache contents{
+          .bands = collected(
+              bands_, [](const KeyBand& one) { return SettledCache::Band{one.first, one.keys}; }),
           .objects =
               cache.profile->capacity / (cache.profile->counts_bytes ? cache.object_bytes : 1),
-          .object_bytes = cache.object_bytes});
+          .object_bytes = cache.object_bytes};
+      sizes.describe(contents);
+      cache.contents = std::make_shared<SettledCache>(std::move(contents));
       return cache;
     }
     const bool is_on_devices = cache.part->plan.profile.load.has_value();
     cache.obstacle = is_on_devices ? Obstacle::kDevices : use.obstacle();
     if (cache.obstacle == Obstacle::kNone) {
       cache.has_default_keys = 2 * use.default_reads > use.all.reads;
-      calculate(use, cache);
+      calculate(use, sizes, cache);
     }
     return cache;
   }
@@ -185,7 +201,13 @@ class CacheBalancer {
       use.add_requests(name, keys, per_second, frequency.bound | caller.bound);
     }
     if (name == "put") {
-      use.add_size(call.passes_bytes ? mix_.request_bytes(caller) : call.bytes.mean(), per_second);
+      const DrawnShares laws =
+          call.passes_bytes ? mix_.request_sizes(caller) : DrawnShares{{&call.bytes, 1}};
+      for (const DrawnShare& one : laws) {
+        use.stored.add(*one.law,
+                       stores_of(keys, one.share * per_second, is_fill ? &cache : nullptr));
+      }
+      use.has_unknown_sizes = use.has_unknown_sizes || (call.has_unknown_bytes && per_second > 0);
     }
     use.has_telling_values =
         use.has_telling_values || (name == "get" && steers(*caller.profile, call));
@@ -202,7 +224,11 @@ class CacheBalancer {
     const double per_second = caller.requests * std::min(callee.share, 1.0) * frequency.times;
     if (call.is_awaited) {
       use.fill_seconds += per_second * durations_.round_trip(callee.region, callee.operation) / 1e9;
-      use.fetched_bytes = std::max(use.fetched_bytes, mix_.reply_bytes(called));
+      (cache.profile->reads_through ? use.stored : use.fetched)
+          .add(mix_.reply_sizes(called), stores_of(keys, per_second, &cache));
+      use.has_unknown_sizes = use.has_unknown_sizes ||
+                              (cache.profile->reads_through && called.profile->has_unknown_sizes &&
+                               mix_.reply_bytes(called) == 0);
       use.has_telling_values = use.has_telling_values || called.profile->returns_list;
     }
     if (cache.profile->reads_through) {
@@ -282,13 +308,20 @@ class CacheBalancer {
     return balance;
   }
 
-  void calculate(const CacheUse& use, Traffic::Cache& cache) {
+  void calculate(const CacheUse& use, const ObjectSizes& sizes, Traffic::Cache& cache) {
     const CacheProfile& profile = *cache.profile;
     const double shards =
         profile.name.empty() ? traffic_.instances(*cache.part).times / profile.copies : 1;
     const double room = shards * profile.capacity / (profile.counts_bytes ? cache.object_bytes : 1);
     CacheDemand demand = demand_of(use, cache);
-    demand.room = room;
+    demand.room = shards * profile.capacity;
+    for (std::size_t band = 0; band < bands_.size(); ++band) {
+      cache.keys += use.bands[band].reads > 0 ? bands_[band].keys : 0;
+      if (profile.counts_bytes) {
+        demand.sizes.push_back(
+            use.bands[band].fills + use.bands[band].writes > 0 ? sizes.mean_in(band) : 1);
+      }
+    }
     CacheBalance balance = balance_of(cache, demand, coverage(use));
     // If nothing stores or removes objects, those of the start stay.
     const bool is_static =
@@ -314,10 +347,16 @@ class CacheBalancer {
     cache.has_exact_reads = use.reads_bound.is_exact();
     if (use.has_telling_values) {
       cache.obstacle = Obstacle::kValues;
+    } else if (use.has_unknown_sizes) {
+      cache.obstacle = Obstacle::kSizes;
     } else if (!is_static) {
       balance.contents.name = profile.name;
       balance.contents.objects /= shards;
-      balance.contents.object_bytes = cache.object_bytes;
+      balance.contents.object_bytes =
+          sizes.mean(collected(balance.contents.bands, [](const SettledCache::Band& one) {
+            return one.keys * one.present;
+          }));
+      sizes.describe(balance.contents);
       cache.contents = std::make_shared<SettledCache>(std::move(balance.contents));
     }
   }

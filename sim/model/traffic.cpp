@@ -31,7 +31,9 @@ class Callees {
                                                    std::size_t region,
                                                    const CallReference& to) const {
     const PartScope scope{caller.group, plan_.regions[region].name};
-    const std::optional<std::size_t> part = parts_.resolve(to.component, scope);
+    const std::optional<std::size_t> part =
+        to.empty() ? std::optional(static_cast<std::size_t>(&caller - plan_.parts.data()))
+                   : parts_.resolve(to.component, scope);
     std::map<std::size_t, double> shares;
     if (!part) {
       return shares;
@@ -202,6 +204,9 @@ Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate, bool settles) : pla
       if (call.all_shards) {
         callee.share *=
             static_cast<double>(operations_[callee.operation].part->plan.profile.shards);
+      }
+      if (!operation.part->plan.profile.load && !operation.profile->forwards_reply) {
+        callee.share *= operations_[callee.operation].profile->asked_share;
       }
     }
   }

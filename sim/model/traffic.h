@@ -78,6 +78,7 @@ class Traffic {
       kKeys,
       kDevices,  ///< the keys that each user repeats
       kValues,   ///< those of its objects, on which steps depend; its misses are known
+      kSizes,    ///< likewise
     };
 
     const ScenarioPlan::Part* part = nullptr;
@@ -90,7 +91,8 @@ class Traffic {
     bool has_exact_reads = true;
     Obstacle obstacle = Obstacle::kNone;
     double stay_seconds = 0;  ///< of an object that nobody uses
-    double object_bytes = 0;
+    double object_bytes = 0;  ///< the mean of the reads
+    double keys = 0;          ///< the different ones that it may be asked for
     bool is_full = false;
     bool has_default_keys = false;
     std::shared_ptr<const SettledCache> contents{};  ///< null if it must start as written

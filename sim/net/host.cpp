@@ -43,6 +43,7 @@ void Host::crash(CrashManner manner, DiskFate disk) {
   if (!up_ && !std::exchange(is_stopped_, false)) {
     return;
   }
+  ++crashes_;
   up_ = false;
   serves_ = false;
   runs_background_ = false;

@@ -137,6 +137,9 @@ class alignas(64) Host {
 
   [[nodiscard]] CrashManner crash_manner() const { return crash_manner_; }
 
+  /// How often it has lost its memory.
+  [[nodiscard]] std::uint64_t crashes() const { return crashes_; }
+
   /// Awaitable: `work` on one of the cores, queued if all are busy. A larger priority is more
   /// urgent if the cores serve by priority.
   [[nodiscard]] Job work(Duration work, int priority = 0) { return cores_->serve(work, priority); }
@@ -233,6 +236,12 @@ class alignas(64) Host {
   /// Bytes since the start of the run.
   [[nodiscard]] std::uint64_t received() const { return received_; }
 
+  /// A request has found it down or paused.
+  void count_missed() { ++missed_; }
+
+  /// A number that grows with each message that it sends, gets or misses.
+  [[nodiscard]] std::uint64_t traffic() const { return transmitter_.bytes() + received_ + missed_; }
+
   /// The bytes that it has sent since the warm-up, for the bill.
   [[nodiscard]] Transfers& transfers() { return transfers_; }
 
@@ -327,6 +336,8 @@ class alignas(64) Host {
   double speed_ = 1.0;
   double machine_speed_ = 1.0;
   double program_speed_ = 1.0;
+  std::uint64_t missed_ = 0;
+  std::uint64_t crashes_ = 0;
   bool stands_still_ = false;
   bool is_stopped_ = false;
   bool is_retired_ = false;

@@ -215,6 +215,7 @@ void Packet::arrive_at_server() {
   }
   if (host.paused() && !to_.server->answers_while_paused()) [[unlikely]] {
     host.hold(*this);
+    host.count_missed();
     kHungServer.note(host.region(), caller_, host.owner());
     if (arrived_ == Time{0}) {
       arrived_ = host.kernel().now();
@@ -233,6 +234,7 @@ void Packet::arrive_at_server() {
     serve();
     return;
   }
+  host.count_missed();
   if (!host.up() && host.crash_manner() == CrashManner::kPowerFails) {
     miss_server(host.region(), false);  // no reset is sent, so the caller times out
     return;

@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/first_traffic.h"
+#include "sim/run/few_misses.h"
 
 namespace napkin {
 namespace {
@@ -24,6 +25,7 @@ std::string obstacle_text(Traffic::Cache::Obstacle obstacle) {
   using Obstacle = Traffic::Cache::Obstacle;
   return obstacle == Obstacle::kKeys      ? "a formula or a file gives its keys"
          : obstacle == Obstacle::kValues  ? "steps depend on its values"
+         : obstacle == Obstacle::kSizes   ? "a formula gives the sizes of its objects"
          : obstacle == Obstacle::kDevices ? "each user has one"
                                           : "only a run shows its requests";
 }
@@ -110,6 +112,7 @@ class CacheAudit {
       if (fill != fills_.end() && fill->second->reads >= kCacheReadsMin) {
         note_start(cache, *fill->second);
         note_misses(cache, *fill->second);
+        note_few_misses(traffic_, cache, *fill->second, result_);
       }
     }
   }

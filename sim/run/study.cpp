@@ -13,6 +13,7 @@
 #include "sim/run/conclude.h"
 #include "sim/run/later/afterwards.h"
 #include "sim/run/simulation.h"
+#include "sim/run/tipping.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/analysis/warm_up.h"
 
@@ -318,6 +319,9 @@ RunResult run_study(const ScenarioPlan& plan,
   afterwards.runs.history = nullptr;
   afterwards.runs.all_traces = false;
   afterwards.runs.replay = false;
+  if (steering.fault_runs == FaultRuns::kOneAndOtherSeeds) {
+    note_tipping(plan, afterwards.runs, result);
+  }
   if (afterwards.includes_timeline) {
     const std::uint64_t spent = further_events(plan, result);
     afterwards.effort = steering.effort_to_run_on - std::min(steering.effort_to_run_on, spent);

@@ -16,6 +16,7 @@ enum class FaultRuns : std::uint8_t {
   /// A scenario with a timeline, or with a value that is drawn once for each run, gets 5
   /// replications, or up to 20 cheap ones, if the effort allows.
   kSeveral,
+  kOneAndOtherSeeds,  ///< as needed, and other seeds show whether it could end differently
 };
 
 /// How a command directs the replications of a study.

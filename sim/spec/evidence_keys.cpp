@@ -153,7 +153,7 @@ double requests_of_users(const ScenarioPlan& plan) {
   double rate = 0;
   for (const ScenarioPlan::Part& part : plan.parts) {
     for (const Profile::Source& source : part.plan.profile.sources) {
-      rate += source.per_second;
+      rate += part.plan.profile.load ? source.per_second : 0;
     }
   }
   return rate;

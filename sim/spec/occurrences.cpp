@@ -32,6 +32,17 @@ void check_occurrences(const OccurrenceKeys& when, const KeyPlaces& places) {
   }
 }
 
+/// With a constant time, all hosts would fail together.
+Value<Law> mean_time_value() {
+  Value<Law> plain = values::law(QuantityKind::kDuration);
+  return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
+            const std::optional<Law> law = plain.read(node, info, context);
+            return law && node.is_scalar() && law->is_constant() && law->mean() >= 1
+                       ? Law::exponential(law->mean())
+                       : law;
+          }};
+}
+
 }  // namespace
 
 void declare(Declaration<OccurrenceKeys>& keys) {
@@ -46,8 +57,10 @@ void declare(Declaration<OccurrenceKeys>& keys) {
       .help("repeats the event: time from one start to the next");
   keys.duration("until", &OccurrenceKeys::until)
       .help("with every and mtbf: no event starts after this time");
-  keys.law("mtbf", &OccurrenceKeys::mtbf)
-      .help("random failures: time until the next one, for each host separately");
+  keys.key("mtbf", &OccurrenceKeys::mtbf, mean_time_value())
+      .help(
+          "random failures: time until the next one, for each host separately; a plain duration "
+          "is the mean of an exponential distribution");
   keys.law("mttr", &OccurrenceKeys::mttr).help("with mtbf: duration of a failure");
   keys.check(check_occurrences);
 }

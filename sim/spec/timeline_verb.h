@@ -19,6 +19,24 @@ class Region;
 class RunningSystem;
 class TimelineCheck;
 
+/// Follows one event from just before its start, to see whether it acts on anything.
+struct EventWatch {
+  /// Why it has changed nothing so far, with what would; empty if it has acted.
+  std::function<std::string()> idle_because{};
+  bool outlasts_end = false;  ///< the event may still act after it is undone, as a crash does
+
+  /// For an event that acts whenever `count` changes.
+  template <class Count>
+  [[nodiscard]] static EventWatch of(Count count, std::string reason) {
+    return {[count, first = count(), reason] { return count() == first ? reason : ""; }};
+  }
+
+  /// For an event whose start shows it.
+  [[nodiscard]] static EventWatch known(bool is_idle, std::string reason) {
+    return {[is_idle, reason] { return is_idle ? reason : ""; }};
+  }
+};
+
 /// The effect of a timeline event in one region.
 struct Effect {
   Region* region = nullptr;
@@ -28,6 +46,7 @@ struct Effect {
   std::string host{};           ///< a host with its own times; empty: the times of the entry
   /// Where `start` leaves the progress of an operation; null if its outcome is known at once.
   std::shared_ptr<EventProgress> progress{};
+  std::function<EventWatch()> watch{};  ///< empty if its outcome says all
 };
 
 using Effects = std::vector<Effect>;

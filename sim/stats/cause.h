@@ -37,6 +37,7 @@ struct VictimStop {
   bool is_decisive = true;  ///< false: the request failed, and this time had no part in that
   Holdup::Kind holdup = Holdup::Kind::kUnknown;
   std::string resource{};  ///< for which it waited, or that refused it; empty if none was recorded
+  std::string keys{};      ///< those of its Holdup
 
   friend bool operator==(const VictimStop&, const VictimStop&) = default;
 };
@@ -118,6 +119,15 @@ enum class CauseKind : std::uint8_t {
 /// From this factor on, a resource is full because its requests have become slow.
 inline constexpr double kSlowdownMin = 2;
 
+/// A key that has decided the fate of the victims.
+struct CauseKey {
+  std::string path{};   ///< for `--set`
+  std::string value{};  ///< empty if it has none
+  bool is_default = false;
+
+  friend bool operator==(const CauseKey&, const CauseKey&) = default;
+};
+
 /// What accounts for the harm that an objective measures.
 struct Cause {
   CauseKind kind = CauseKind::kUnsure;
@@ -138,6 +148,7 @@ struct Cause {
       0;  ///< how many times longer a request held the resource than before; 0: unknown
   std::vector<Sender> senders{};  ///< of the load of the resource, the largest first
   std::string advice{};           ///< a setting; may be empty
+  std::vector<CauseKey> keys{};   ///< the most direct one first
   std::vector<Cause> others{};    ///< with a smaller share; for kUnsure the suspects
 
   friend bool operator==(const Cause&, const Cause&) = default;

@@ -15,6 +15,13 @@ struct Holdup {
     kBreaker,
     kThrottle,
     kSize,  ///< the message is too large
+    // Decisions that hold or refuse a request, however idle the servers are.
+    kEjection,   ///< the caller has taken all instances out of use
+    kCutOver,    ///< a resharding holds the writes
+    kMajority,   ///< too few members are left to have a leader
+    kNoPrimary,  ///< the member that was asked does not lead, and knows no one who does
+    kFewCopies,  ///< a store refuses what too few copies would have
+    kRateLimit,
     // A message waits behind others: at the network card of either end, or between two regions.
     kCallerCard,
     kServerCard,
@@ -23,8 +30,13 @@ struct Holdup {
 
   [[nodiscard]] constexpr bool is_on_way() const { return kind >= Kind::kCallerCard; }
 
+  [[nodiscard]] static constexpr bool is_decision(Kind kind) {
+    return kind >= Kind::kEjection && kind <= Kind::kRateLimit;
+  }
+
   Kind kind = Kind::kUnknown;
   std::string_view resource{};  ///< its name in the result
+  std::string_view keys{};      ///< of a decision: the names of the keys behind it, between spaces
 };
 
 inline constexpr Holdup kByNothing{};  ///< ends a mark

@@ -46,6 +46,9 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kDoubt},
     {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kDoubt},
     {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kDoubt},
+    {NoticeCode::kTipping, "tipping", NoticeWeight::kDoubt},
+    {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kDoubt},
+    {NoticeCode::kFewMisses, "few_misses", NoticeWeight::kDoubt},
     {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kDoubt},
     {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kDoubt},
     {NoticeCode::kLaterPhase, "later_phase", NoticeWeight::kDoubt},
@@ -154,7 +157,7 @@ bool Notice::is_remark() const {
 
 bool Notice::hides_limit() const {
   return code == NoticeCode::kLimitGap || code == NoticeCode::kNoSpace ||
-         code == NoticeCode::kFadingCache;
+         code == NoticeCode::kFadingCache || code == NoticeCode::kFewMisses;
 }
 
 bool Notice::is_of_model() const {

@@ -155,6 +155,7 @@ struct Bottleneck {
   double instance_share = 0;  ///< of the work of the component, for a hot key
   std::string hot_key{};      ///< empty if no key stands out
   std::string advice{};       ///< a setting that ends the overload: "web.cores=9"; may be empty
+  bool is_proven = false;     ///< arithmetic shows that the advice helps, and does no harm
 
   friend bool operator==(const Bottleneck&, const Bottleneck&) = default;
 };

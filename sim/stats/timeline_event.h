@@ -86,6 +86,7 @@ struct TimelineEvent {
   std::set<std::string> components{};
   std::set<std::string> regions{};  // at the ends of a line
   EventOutcome outcome{};           // at the end of the run
+  std::string idle_because{};       // why it has changed nothing; in no result file
 
   /// Events without a target are notes, such as those of a controller.
   [[nodiscard]] bool is_fault() const { return happened && !verb.is_planned && !target.empty(); }

@@ -88,6 +88,7 @@ Effects effects_on_hosts(const RunningSystem& system,
                          const Address& address,
                          const HostAction& start,
                          const HostAction& end,
+                         const HostWatch& watch,
                          PlaceEffect on_places) {
   Effects effects;
   for (Region* const region : system.regions_of(address)) {
@@ -96,6 +97,7 @@ Effects effects_on_hosts(const RunningSystem& system,
     if (!when.mtbf || units.size() <= 1) {
       effects.push_back(effect_on_hosts(
           *region, find, start, end, reach_of(system, address, *region, on_places)));
+      effects.back().watch = [watch, find] { return watch(find()); };
       continue;
     }
     for (const RunningSystem::Unit& unit : units) {
@@ -107,6 +109,7 @@ Effects effects_on_hosts(const RunningSystem& system,
           };
       effects.push_back(effect_on_hosts(*region, itself, start, end, reach));
       effects.back().host = unit.name;
+      effects.back().watch = [watch, itself] { return watch(itself()); };
     }
   }
   return effects;
@@ -119,6 +122,7 @@ Effects HostVerb::effects(RunningSystem& system, const OccurrenceKeys& when) con
       hosts,
       [this](Host& host) { start(host); },
       [this](Host& host) { end(host); },
+      [this](const RunningSystem::Hosts& found) { return watch(found); },
       on_places());
 }
 

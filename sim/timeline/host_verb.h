@@ -4,10 +4,12 @@
 #include "sim/spec/timeline_check.h"
 #include "sim/spec/timeline_verb.h"
 #include "sim/timeline/running_system.h"
+#include "sim/timeline/watches.h"
 
 namespace napkin {
 
 using HostAction = std::function<void(Host&)>;
+using HostWatch = std::function<EventWatch(const RunningSystem::Hosts&)>;
 
 /// An effect on hosts that are looked up when the event happens, because a role may move. The end
 /// applies to the same hosts.
@@ -38,6 +40,7 @@ void repair_place(std::string_view verb, const Host& host);
                                        const Address& address,
                                        const HostAction& start,
                                        const HostAction& end,
+                                       const HostWatch& watch,
                                        PlaceEffect on_places = {.lasts = true});
 
 /// A verb that does the same to each of its hosts.
@@ -53,6 +56,8 @@ class HostVerb : public TimelineVerb {
 
  private:
   virtual void start(Host& host) const = 0;
+
+  [[nodiscard]] virtual EventWatch watch(const RunningSystem::Hosts& found) const = 0;
 
   /// Undoes it. By default nothing can be undone.
   virtual void end(Host&) const {}

@@ -37,6 +37,7 @@ class Timeline::Recurrence final : public Event {
     changed_at_ = is_on_ ? *span_.end : span_.start;
     if (is_on_) {
       is_on_ = false;
+      end_watch();
       effect_.end();
       expect_next();
       return;
@@ -44,8 +45,11 @@ class Timeline::Recurrence final : public Event {
     ++times_;
     TimelineEvent event{
         .since = span_.start, .until = span_.end, .target = target_, .verb = entry_.kind->traits};
+    EventWatch watch =
+        effect_.watch && events_.size() < kEventsMax ? effect_.watch() : EventWatch{};
     effect_.start(event);
     if (events_.size() < kEventsMax) {
+      watches_.push_back(std::move(watch));
       event.name = entry_.kind->name();
       event.words = entry_.verb->words();
       events_.push_back(std::move(event));
@@ -91,10 +95,20 @@ class Timeline::Recurrence final : public Event {
       event.outcome = progress_[index]();
       event.happened = !event.outcome.is_missed();
     }
+    if (const EventWatch& watch = watches_[index]; watch.idle_because && event.happened) {
+      event.idle_because = watch.idle_because();
+    }
     return event;
   }
 
  private:
+  void end_watch() {
+    if (std::cmp_equal(times_, watches_.size()) && watches_.back().idle_because &&
+        !watches_.back().outlasts_end) {
+      watches_.back() = EventWatch::known(true, watches_.back().idle_because());
+    }
+  }
+
   void expect_next() {
     if (const std::optional<Occurrences::Span> next = occurrences_.next()) {
       span_ = *next;
@@ -115,6 +129,7 @@ class Timeline::Recurrence final : public Event {
   std::int64_t times_ = 0;
   std::vector<TimelineEvent> events_;
   std::vector<EventProgress> progress_;  // of each event; may be empty
+  std::vector<EventWatch> watches_;      // likewise
 };
 
 /// The effects of one entry have the same times in every region, because their streams have the
@@ -210,6 +225,7 @@ void Timeline::add_events(const Recurrences& of_one_entry, std::vector<TimelineE
     } else {
       same->hosts.merge(event.hosts);
       same->components.merge(event.components);
+      same->idle_because = event.idle_because.empty() ? "" : same->idle_because;
       same->outcome = event.outcome.state > same->outcome.state ? event.outcome : same->outcome;
     }
   }

@@ -16,24 +16,38 @@ double age_at(double quantile, double rate, double most) {
   return rate > 0 ? -math::log1p(quantile * math::expm1(-rate * most)) / rate : quantile * most;
 }
 
+std::uint32_t whole_bytes(double bytes) {
+  return static_cast<std::uint32_t>(std::clamp(std::round(bytes), 1.0, 4e9));
+}
+
 }  // namespace
 
 FirstObjects::FirstObjects(std::shared_ptr<const SettledCache> cache,
                            std::uint64_t seed,
                            Owns owns,
                            Duration stale_for)
-    : cache_(std::move(cache)), seed_(seed), owns_(std::move(owns)), stale_for_(stale_for) {}
+    : cache_(std::move(cache)),
+      seed_(seed),
+      owns_(std::move(owns)),
+      stale_for_(stale_for),
+      sizes_(seed, "first objects", "sizes") {}
 
-std::optional<Time> FirstObjects::take(std::uint64_t key, double used_share) {
+const SettledCache::Band* FirstObjects::band_of(std::uint64_t key) const {
   const auto next = std::ranges::upper_bound(
       cache_->bands, static_cast<double>(key), {}, &SettledCache::Band::first);
-  if (next == cache_->bands.begin()) {
+  const SettledCache::Band* const band =
+      next == cache_->bands.begin() ? nullptr : &*std::prev(next);
+  return band != nullptr && static_cast<double>(key) < band->first + band->keys ? band : nullptr;
+}
+
+std::optional<Time> FirstObjects::take(std::uint64_t key, double used_share) {
+  const SettledCache::Band* const found = band_of(key);
+  if (found == nullptr) {
     return std::nullopt;
   }
-  const SettledCache::Band& band = *std::prev(next);
+  const SettledCache::Band& band = *found;
   const double drawn = static_cast<double>(algorithms::mix64(seed_, key) >> 11U) * 0x1p-53;
-  if (static_cast<double>(key) >= band.first + band.keys ||
-      (drawn >= band.present && (stale_for_ == Duration::zero() || band.stores <= 0)) ||
+  if ((drawn >= band.present && (stale_for_ == Duration::zero() || band.stores <= 0)) ||
       taken_.find(key) != algorithms::IdSlots::kNone || (owns_ && !owns_(key))) {
     return std::nullopt;
   }
@@ -82,7 +96,20 @@ std::int64_t FirstObjects::left() const {
 }
 
 std::uint32_t FirstObjects::bytes_each() const {
-  return static_cast<std::uint32_t>(std::clamp(cache_->object_bytes, 1.0, 4e9));
+  return whole_bytes(cache_->object_bytes);
+}
+
+std::uint32_t FirstObjects::bytes_of(std::uint64_t key) {
+  const SettledCache::Band* const band = band_of(key);
+  if (band == nullptr || band->size_shares.empty()) {
+    return bytes_each();
+  }
+  const std::vector<double>& shares = band->size_shares;
+  std::size_t way = 0;
+  for (double left = sizes_.uniform(); way + 1 < shares.size() && left >= shares[way]; ++way) {
+    left -= shares[way];
+  }
+  return whole_bytes(cache_->sizes[way].sample(sizes_));
 }
 
 }  // namespace napkin::components

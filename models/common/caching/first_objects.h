@@ -11,6 +11,7 @@
 #include "models/algorithms/base/id_slots.h"
 #include "sim/component/cache_profile.h"
 #include "sim/kernel/time.h"
+#include "sim/random/random.h"
 
 namespace napkin::components {
 
@@ -31,9 +32,15 @@ class FirstObjects {
   /// About how many have not been taken.
   [[nodiscard]] std::int64_t left() const;
 
+  /// The mean size.
   [[nodiscard]] std::uint32_t bytes_each() const;
 
+  /// Draws the size of this object.
+  [[nodiscard]] std::uint32_t bytes_of(std::uint64_t key);
+
  private:
+  /// Null if nobody asks for this key.
+  [[nodiscard]] const SettledCache::Band* band_of(std::uint64_t key) const;
   [[nodiscard]] bool is_evicted(double idle_seconds, double used_share) const;
 
   std::shared_ptr<const SettledCache> cache_;
@@ -41,6 +48,7 @@ class FirstObjects {
   Owns owns_;
   Duration stale_for_;
   algorithms::IdSlots taken_;
+  RandomStream sizes_;
 };
 
 }  // namespace napkin::components

@@ -166,7 +166,7 @@ const CachedObject* CacheMemory::get(std::uint64_t key, Time now) {
   if (!end) {
     return nullptr;
   }
-  put(key, {.reply = {.bytes = first_->bytes_each()}}, std::min(*end, kNever));
+  put(key, {.reply = {.bytes = first_->bytes_of(key)}}, std::min(*end, kNever));
   return objects_->get(key, now);
 }
 

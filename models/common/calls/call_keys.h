@@ -51,6 +51,7 @@ struct PolicyKeys {
   std::optional<TcpKeys> tcp;
   std::optional<ClientKeys> client;  ///< overrides that of the callee
   bool streams = false;              ///< set by a kind: the timeout limits only the silence
+  bool is_handshake = false;  ///< likewise: each attempt counts as a call, see handshake_end.h
 
   /// True if a call is exactly one request: no retries, and no policy that could reject it.
   [[nodiscard]] bool is_single_try() const {

@@ -9,6 +9,8 @@
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
 #include "models/common/client/call_warning.h"
+#include "models/common/client/handshake_end.h"
+#include "models/structures/servers.h"
 #include "sim/net/model_path.h"
 #include "sim/net/turns.h"
 
@@ -43,6 +45,14 @@ void note_guard(const Host& host, Scope scope) {
 ConnectionKeys pool_of_client(ConnectionKeys keys, const Component& callee) {
   keys.name = pool_name(keys, callee.name());
   return keys;
+}
+
+/// The host of users stands for many devices, which share no range.
+std::unique_ptr<IdRanges> id_ranges_of(const Host& host, const Component& callee) {
+  const auto* const servers = dynamic_cast<const structures::StructureServers*>(&callee);
+  return servers != nullptr && servers->id_range().ids > 1 && host.options().in_data_centre
+             ? std::make_unique<IdRanges>(host, servers->id_range())
+             : nullptr;
 }
 
 }  // namespace
@@ -94,6 +104,8 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.tcp && !stays_on_device_) {
     writes_.emplace(host_, *policy_.tcp);
   }
+  ids_ = id_ranges_of(host_, *target.component);
+  is_plain_ = is_plain_ && !ids_;
   make_guards();
   pools_by_server_ = pool_ != nullptr && pool_->is_by_server() && !policy_.hedge_after &&
                      !writes_ && !breaks_by_server_ &&
@@ -168,6 +180,9 @@ Task<bool> Caller::wait_to_send(const Request& request, Time end, Lease& connect
 }
 
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
+  if (const std::optional<std::uint64_t> id = ids_ ? ids_->take() : std::nullopt) [[unlikely]] {
+    co_return Reply{.value = *id};
+  }
   ++counts_.requests;
   CountedCall counted = count(request);
   if (request.bytes > client_.keys->bytes_max.value_or(request.bytes)) [[unlikely]] {
@@ -201,6 +216,9 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   while (true) {
     Reply reply;
     timeout = std::min(timeout, std::max(end_of_call(began) - kernel.now(), Duration{1}));
+    if (policy_.is_handshake) [[unlikely]] {
+      set_handshake_end(request, end_of_attempt(request, timeout));
+    }
     if (guards_attempts_) {
       reply = co_await attempt_guarded(request, timeout, tried);
     } else {
@@ -208,11 +226,20 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
       reply = co_await call;
       tried = call.server();
     }
+    if (ids_ && reply.ok()) [[unlikely]] {
+      ids_->add(reply.value);
+    }
     if (is_final(reply.status)) {
       co_return counted.end(reply, tried);
     }
+    if (policy_.is_handshake) [[unlikely]] {
+      counted.end(reply, tried);
+    }
     if (!co_await wait_to_retry(request, began, progress)) {
       co_return counted.end(reply, tried);
+    }
+    if (policy_.is_handshake) [[unlikely]] {
+      counted = count(request);
     }
   }
 }

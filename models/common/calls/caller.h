@@ -1,11 +1,13 @@
 #pragma once
 
-#include <cstdint>   // int64_t, uint64_t
+#include <cstdint>  // int64_t, uint64_t
+#include <memory>
 #include <optional>  // optional
 
 #include "models/common/calls/call_guards.h"
 #include "models/common/calls/call_keys.h"
 #include "models/common/calls/call_resources.h"
+#include "models/common/calls/id_ranges.h"
 #include "models/common/client/callee.h"
 #include "sim/component/directory.h"
 #include "sim/net/call.h"
@@ -144,6 +146,7 @@ class alignas(64) Caller {
   OpenConnections* connections_ = nullptr;
   CallSlots* slots_ = nullptr;
   std::optional<SplitWrites> writes_;
+  std::unique_ptr<IdRanges> ids_;  // null unless a reply brings several
   std::uint64_t next_number_ = 0;  // of a request, see RequestNumber; 0: they have none
 };
 

@@ -41,21 +41,36 @@ void StoreOperator::wake() {
   }
 }
 
+void StoreOperator::begin_or_queue(const std::shared_ptr<Job>& job) {
+  if (!job->takes_turns() || waiting_.try_emplace(job->group).second) {
+    jobs_.push_back(job);
+    return;
+  }
+  job->outcome.reason = "it was still waiting for an earlier operation at the end of the run";
+  waiting_[job->group].push_back(job);
+}
+
+void StoreOperator::pass_turn(std::size_t group) {
+  auto& queue = waiting_.at(group);
+  if (queue.empty()) {
+    waiting_.erase(group);
+  } else {
+    jobs_.push_back(queue.front());
+    queue.pop_front();
+  }
+}
+
 void StoreOperator::look() {
-  std::set<std::size_t> busy;  // groups with an earlier switchover or roll
   for (const auto& job : Jobs(jobs_)) {
-    const MemberOrder::Kind kind = job->order.kind;
-    bool has_ended = false;
-    if (kind != MemberOrder::Kind::kRoll && kind != MemberOrder::Kind::kSwitchOver) {
-      has_ended = change_members(*job);
-    } else if (busy.insert(job->group).second) {
-      has_ended = kind == MemberOrder::Kind::kRoll ? roll(*job) : switch_over(*job);
-    } else {
-      job->outcome.reason = "it was still waiting for an earlier operation at the end of the run";
-    }
+    const bool has_ended = !job->takes_turns()                           ? change_members(*job)
+                           : job->order.kind == MemberOrder::Kind::kRoll ? roll(*job)
+                                                                         : switch_over(*job);
     if (has_ended) {
       finish(*job);
       std::erase(jobs_, job);
+      if (job->takes_turns()) {
+        pass_turn(job->group);
+      }
     }
   }
   if (steps_.proceed() || !jobs_.empty()) {
@@ -246,10 +261,15 @@ bool StoreOperator::stop_for_roll(Job& job) {
   host(job.current).stop();
   for (const std::size_t member : members) {
     steps_.on_stopped(member);
-    for (const auto& other : jobs_) {
+    const auto tick_off = [&](const std::shared_ptr<Job>& other) {
       if (other->open_jobs == job.open_jobs) {
         std::erase(other->left_to_do, member);
       }
+    };
+    std::ranges::for_each(jobs_, tick_off);
+    if (const auto queue = waiting_.find(steps_.group_of(member));
+        queue != waiting_.end() && queue->first != job.group) {
+      std::ranges::for_each(queue->second, tick_off);
     }
   }
   job.until = add_saturating(now(), job.order.start_up.sample_duration(start_ups_));

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -65,6 +67,10 @@ class StoreOperator {
     std::set<std::size_t> handing_over{};
     EventOutcome outcome{EventState::kWaiting};
     std::shared_ptr<std::size_t> open_jobs{};  // of its order
+
+    [[nodiscard]] bool takes_turns() const {
+      return order.kind == MemberOrder::Kind::kRoll || order.kind == MemberOrder::Kind::kSwitchOver;
+    }
   };
 
   using Jobs = std::vector<std::shared_ptr<Job>>;
@@ -76,6 +82,9 @@ class StoreOperator {
   [[nodiscard]] std::string plan_join(Job& job, Region* region);
   [[nodiscard]] std::string plan_leave(Job& job, MemberList named);
   [[nodiscard]] std::string plan_replacement(Job& job, const MemberList& named);
+
+  void begin_or_queue(const std::shared_ptr<Job>& job);
+  void pass_turn(std::size_t group);
 
   // Steps. Each returns true when it has ended.
   void look();
@@ -111,6 +120,8 @@ class StoreOperator {
   Component& store_;
   MemberSteps& steps_;
   Jobs jobs_;  // that have not ended, the oldest first
+  /// By group that has a switchover or a roll in `jobs_`: the further ones, which wait their turn.
+  std::map<std::size_t, std::deque<std::shared_ptr<Job>>> waiting_;
   std::set<std::size_t> removed_;
   std::set<std::size_t> given_up_;  // of these: by name, so they never return
   RandomStream start_ups_;

@@ -33,7 +33,7 @@ HasMembers::Acceptance StoreOperator::perform(const MemberOrder& order) {
     }
     if (!job->joining.empty() || !job->leaving.empty() || !job->left_to_do.empty()) {
       jobs.push_back(job);
-      jobs_.push_back(job);
+      begin_or_queue(job);
       ++*open_jobs;
     }
   }

@@ -51,14 +51,6 @@ void add_steps(const Steps& steps, std::vector<const Step*>& all) {
   }
 }
 
-std::vector<const Step*> all_steps(const OnKeys& on) {
-  std::vector<const Step*> all;
-  for (const auto& [name, steps] : on) {
-    add_steps(steps, all);
-  }
-  return all;
-}
-
 std::vector<const Step*> pooled_steps(const OnKeys& on) {
   std::vector<const Step*> pooled = all_steps(on);
   std::erase_if(pooled, [](const Step* step) { return !step->policy.connections; });
@@ -110,6 +102,14 @@ void check_pools(const OnKeys& on, const KeyPlaces& places) {
 }
 
 }  // namespace
+
+std::vector<const Step*> all_steps(const OnKeys& on) {
+  std::vector<const Step*> all;
+  for (const auto& [name, steps] : on) {
+    add_steps(steps, all);
+  }
+  return all;
+}
 
 void check_operations(const OnKeys& on,
                       const HoldsKeys& holds,

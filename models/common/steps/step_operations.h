@@ -23,6 +23,9 @@ using OnKeys = std::vector<std::pair<std::string, Steps>>;
 /// The compiled steps of each operation.
 using StepPrograms = std::vector<std::pair<std::string, StepProgram>>;
 
+/// Includes the inner ones.
+[[nodiscard]] std::vector<const Step*> all_steps(const OnKeys& on);
+
 /// Reports the mistakes in the steps of a component that holds some structures.
 void check_operations(const OnKeys& on,
                       const HoldsKeys& holds,

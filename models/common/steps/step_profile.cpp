@@ -241,6 +241,7 @@ std::string name_in_bytes(const Step& step) {
 
 void add_reply(const Step& step, const Reach& reach, Profile::Operation& sum) {
   sum.reply_bytes += reach.times * mean_of(step.bytes);
+  sum.reply_sizes = step.bytes && step.bytes->law ? step.bytes->law : sum.reply_sizes;
   const std::string name = name_in_bytes(step);
   const auto passed =
       std::find_if(sum.calls.rbegin(), sum.calls.rend(), [&name](const Profile::Call& call) {
@@ -273,6 +274,8 @@ void add_call(const Step& step,
                      .reply_name = step.as.value_or("")};
   sum.has_unknown_sizes =
       sum.has_unknown_sizes || (step.bytes && !step.bytes->law && !call.passes_bytes);
+  call.has_unknown_bytes = step.bytes && !step.bytes->law && !call.passes_bytes &&
+                           !name_in_bytes(step).ends_with(".bytes");
   reach.set_key(step, call);
   if (!step.changes.empty()) {  // their keys count instead; a new value may be an insert
     const auto named = std::ranges::find_if(step.changes, [](const ChangeKeys& change) {

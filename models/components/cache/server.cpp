@@ -81,7 +81,7 @@ void CacheServer::settle(const std::shared_ptr<const SettledCache>& cache,
     stated_->clear();
   }
   first_map_ = &first_map;
-  unseen_.reply.bytes = first->bytes_each();
+  unseen_sizes_ = std::move(first);
 }
 
 void CacheServer::clear() {
@@ -96,7 +96,11 @@ const CachedObject* CacheServer::find_stated(std::uint64_t key) {
     return object;
   }
   const CacheMap::Keepers first(*first_map_, key);
-  return stated_->has_unseen(first.number(0), first.has(*this), now()) ? &unseen_ : nullptr;
+  if (!stated_->has_unseen(first.number(0), first.has(*this), now())) {
+    return nullptr;
+  }
+  unseen_.reply.bytes = unseen_sizes_->bytes_of(key);
+  return &unseen_;
 }
 
 CacheCounts CacheServer::cache_counts() const {

@@ -6,6 +6,7 @@
 #include <optional>  // optional
 
 #include "models/algorithms/stampede/fill_leases.h"
+#include "models/common/caching/first_objects.h"
 #include "models/common/caching/key_queues.h"
 #include "models/common/calls/caller.h"
 #include "models/common/servers/keyed_server.h"
@@ -130,6 +131,7 @@ class CacheServer final : public KeyedServer, private HostListener {
   std::optional<StatedHits> stated_;
   const CacheMap* first_map_ = nullptr;  // set with `stated_`
   CachedObject unseen_;  // likewise: stands for an object that it has not stored in this run
+  std::unique_ptr<FirstObjects> unseen_sizes_;
   Counts counts_;
   bool has_restarted_ = false;  // other servers may have objects that this one lost
 };

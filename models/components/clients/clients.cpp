@@ -299,6 +299,9 @@ Request Clients::draw(const Kind& kind, std::optional<std::uint64_t> user) {
   const std::optional<Law>& law = kind.keys.key ? kind.keys.key : options_.key;
   request.key =
       law ? static_cast<std::uint64_t>(std::clamp(law->sample(keys_), 0.0, kKeyMax)) : request.user;
+  if (const double share = options_.new_share(law); share > 0 && keys_.chance(share)) {
+    request.key = kFirstNewKey + keys_.below(kFirstNewKey);
+  }
   request.value = algorithms::mix64(++asked_, keys_.next());
   request.intended = kernel().now();
   return request;

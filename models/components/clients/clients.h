@@ -48,6 +48,8 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   static constexpr std::string_view kSynonyms = "user users customers browser traffic";
   static constexpr Site kSite = Site::kPlaces;
   static constexpr std::int64_t kPopulationMax = 1000000;
+  /// New keys are drawn from here up to twice as much, so that practically none comes twice.
+  static constexpr std::uint64_t kFirstNewKey = std::uint64_t{1} << 48U;
 
   struct Options {
     std::optional<ArrivalKeys> arrivals;
@@ -58,6 +60,7 @@ class Clients final : public Component, public WatchedUsers, private HostListene
     std::optional<CallReference> calls;  ///< short for a single request
     std::int64_t users = 1;
     std::optional<Law> key;
+    std::optional<double> new_keys;
     Law bytes;
     std::int64_t priority = 0;
     std::optional<Law> access;
@@ -66,6 +69,11 @@ class Clients final : public Component, public WatchedUsers, private HostListene
     OnKeys on;                        ///< on each device
     CallTimeout timeout;
     PolicyKeys policy;
+
+    /// The share of new keys among those that this distribution draws. A constant key has none.
+    [[nodiscard]] double new_share(const std::optional<Law>& keys) const {
+      return keys && keys->is_constant() ? 0 : new_keys.value_or(0);
+    }
 
     /// The names of the requests in the results.
     [[nodiscard]] std::vector<std::string> request_names() const;

@@ -141,6 +141,11 @@ void declare(Declaration<Clients::Options>& keys) {
       .scales_as(Scaling::kKeyRange)
       .help("key of the request; default: the user id")
       .given();
+  keys.ratio("new_keys", &Options::new_keys)
+      .help(
+          "share of the requests whose key nobody has asked for before, so that no cache has it; "
+          "default: none, and a doubt if the verdict depends on that")
+      .given();
   declare_closed_loop(keys);
   keys.count("users", &Options::users)
       .scales_as(Scaling::kAmount)

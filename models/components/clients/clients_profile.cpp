@@ -30,6 +30,12 @@ bool is_regular(const ArrivalKeys& arrivals) {
          (arrivals.every && arrivals.every->variance() == 0);
 }
 
+Law with_new_keys(const Law& keys, double share) {
+  constexpr auto kFirst = static_cast<double>(Clients::kFirstNewKey);
+  return share > 0 ? laws::mixture({keys, laws::uniform(kFirst, 2 * kFirst)}, {1 - share, share})
+                   : keys;
+}
+
 std::vector<SettingInfo> settings_of(const Clients::Options& options) {
   if (options.population) {
     return {{"population", QuantityKind::kCount}};
@@ -67,18 +73,21 @@ Profile Clients::profile(const Options& options) {
                        double share,
                        const Law& bytes,
                        const std::optional<Law>& key) {
-    profile.sources.push_back({to,
-                               rate * share,
-                               is_poisson,
-                               pool_of(options.policy, to.component),
-                               share,
-                               bytes,
-                               is_silent || share == 0 ? std::nullopt : constant_of(key),
-                               is_recorded ? std::nullopt : std::optional(key.value_or(user_ids)),
-                               is_recorded ? std::nullopt : std::optional(user_ids),
-                               !key,
-                               options.think.value_or(Law()).mean(),
-                               options.arrivals && is_regular(*options.arrivals) && share == 1});
+    profile.sources.push_back(
+        {to,
+         rate * share,
+         is_poisson,
+         pool_of(options.policy, to.component),
+         share,
+         bytes,
+         is_silent || share == 0 ? std::nullopt : constant_of(key),
+         is_recorded ? std::nullopt
+                     : std::optional(with_new_keys(key.value_or(user_ids), options.new_share(key))),
+         is_recorded ? std::nullopt : std::optional(user_ids),
+         !key,
+         options.think.value_or(Law()).mean(),
+         options.arrivals && is_regular(*options.arrivals) && share == 1,
+         options.new_keys.has_value()});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;

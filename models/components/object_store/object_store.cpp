@@ -107,6 +107,7 @@ Profile ObjectStore::profile(const Options& options) {
                                   .delays = {{options.latency}}});
   }
   profile.operations.front().reply_bytes = bytes;
+  profile.operations.front().reply_sizes = options.bytes;
   profile.rows = static_cast<std::uint64_t>(options.objects);
   profile.operations.front().rows = profile.rows;
   profile.charges = {.requests = {{"get", "object.reads"}, {"put", "object.writes", true}},

@@ -130,22 +130,30 @@ void PushService::on_failed(Region& here, const FailedRequest& request) const {
   }
   if (is_cut_off ||
       (!is_answer(request.status) && (entry || other_home(request.user) != nullptr))) {
-    CountedCall(*hosts().front(), *deliver_.component, deliver_.operation, {})
-        .end(Reply::failed(Status::kUnavailable));
-    deliver_.component->on_failed(
+    count_lost(
         here,
         {deliver_.operation, request.user, request.intended, request.status, true, is_cut_off});
   }
+}
+
+void PushService::count_lost(Region& here, const FailedRequest& message) const {
+  CountedCall(*hosts().front(), *deliver_.component, deliver_.operation, {})
+      .end(Reply::failed(Status::kUnavailable));
+  deliver_.component->on_failed(here, message);
+}
+
+void PushService::note_undelivered() {
+  region()
+      .one_way()
+      .undelivered(deliver_.component->serial(), deliver_.operation)
+      .add(kernel().now());
 }
 
 void PushService::note_push(std::uint64_t user, std::optional<std::uint32_t> entry) {
   ++pushes_;
   pushes_to_nobody_ += !entry && std::cmp_greater_equal(user, options_.users) ? 1 : 0;
   if (lacks_connection(user, entry)) [[unlikely]] {
-    region()
-        .one_way()
-        .undelivered(deliver_.component->serial(), deliver_.operation)
-        .add(kernel().now());
+    note_undelivered();
   }
 }
 

@@ -1,4 +1,7 @@
 // The keys of a push service.
+#include <algorithm>
+#include <cmath>
+
 #include "models/components/push_service/push_service.h"
 
 namespace napkin::components {
@@ -33,12 +36,59 @@ void declare_connecting(Declaration<PushService::Options>& keys) {
       .otherwise("200us")
       .help("CPU time of a new connection, including its encryption")
       .given();
+  keys.list_of("handshake", &Options::handshake, values::object<Step>())
+      .help(
+          "further steps of a new connection, such as [{call: auth.check}] or [{wait: 100ms}]; "
+          "they "
+          "go on if the device gives up, and a failure refuses it");
+  keys.law("max_age", &Options::max_age)
+      .help(
+          "a server closes a connection at this age, and its device connects again; default: never")
+      .setting()
+      .more("busy failures", "new servers get their share of the users later");
   keys.law("reconnect_after", &Options::reconnect_after)
       .otherwise("{uniform: {low: 1s, high: 10s}}")
       .help("time until a disconnected user connects again")
       .setting()
       .more("fault", "users are offline for longer")
       .less("fault", "users return in a burst");
+}
+
+void declare_send_buffer(Declaration<PushService::Options>& keys) {
+  using Options = PushService::Options;
+  using WhenFull = PushService::WhenFull;
+  keys.bytes("send_buffer", &Options::send_buffer)
+      .at_least("1B")
+      .help(
+          "the most that a connection keeps for a device that reads slowly, or is one of the "
+          "stalled_devices that a timeline sets; default: no limit")
+      .setting()
+      .more("failures", "slow devices take more memory, and get older messages");
+  keys.choice<WhenFull>(
+          "when_full",
+          &Options::when_full,
+          {{"close", WhenFull::kClose}, {"drop", WhenFull::kDrop}, {"block", WhenFull::kBlock}})
+      .acts_with("send_buffer")
+      .help(
+          "close: the device loses its connection; drop: it misses the message; block: the push "
+          "waits for room, and so does its caller; default: close")
+      .setting()
+      .to("close", "timeouts", "a slow device loses messages");
+}
+
+void check_handshake(const PushService::Options& options, const KeyPlaces& places) {
+  const OnKeys steps = options.steps();
+  check_operations(steps, {}, {}, {}, places);
+  if (std::ranges::any_of(all_steps(steps),
+                          [](const Step* one) { return one->respond.has_value(); })) {
+    places.error("handshake",
+                 "a device is connected only after the last step",
+                 "remove respond, and move the later steps to on_connect");
+  }
+  if (options.max_age &&
+      !(options.max_age->mean() >= 1e6 && std::isfinite(options.max_age->mean()))) {
+    places.error("max_age", "expected a mean age of at least 1ms", "for example, write 1h");
+  }
 }
 
 }  // namespace
@@ -78,6 +128,7 @@ void declare(Declaration<PushService::Options>& keys) {
       .setting();
   keys.law("push", &Options::push).otherwise("50us").help("CPU time to push one message").given();
   declare_connecting(keys);
+  declare_send_buffer(keys);
   keys.law("start_up", &Options::start_up)
       .help("time until a new or restarted server accepts connections; default: 0s")
       .given();
@@ -95,6 +146,7 @@ void declare(Declaration<PushService::Options>& keys) {
   keys.include(&Options::host);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);
+    check_handshake(options, places);
     for (const std::string key : {"linger", "connections", "within"}) {
       if (options.client && options.client->node.at(key)) {
         places.error_at(options.client->node.at(key),

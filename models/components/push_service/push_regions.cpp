@@ -77,6 +77,7 @@ void PushService::find_ways() {
         *device_keys_,
         options_.reconnect_after,
         random("devices of " + users->name()));
+    devices.returns = std::make_unique<UserReturns>(*devices.way);
     devices.client = &add_client(phones, device_keys_);
     if (options_.long_polling) {
       devices.polling = std::make_unique<PollingDevices>(*devices.way);
@@ -132,6 +133,7 @@ void PushService::report_notices(Notices& notices) const {
                "{service}.users, and reach no device; give the senders the same users",
                {{"missing_percent", 100 * share}, {"users", options_.users}, {"service", name()}}));
   }
+  note_quiet_connections(notices);
   if (has_strangers_) {
     notices.add(NoticeCode::kUnreachable,
                 name(),

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "models/common/client/handshake_end.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -57,7 +58,7 @@ Task<Reply> PushService::Server::push(const Request& request, Time awaited_until
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  if (service_.connections_.server_of(request.user) != number_) {
+  if (!holds(request.user)) {
     PushService* const home = service_.other_home(request.user);
     if (home != nullptr && request.operation != service_.relay_) {
       co_return co_await relay(request, *home, awaited_until);
@@ -65,11 +66,19 @@ Task<Reply> PushService::Server::push(const Request& request, Time awaited_until
     ++wasted;
     co_return Reply::failed(Status::kNotFound);
   }
-  send(service_.deliver_, request);
+  if (service_.buffers_->are_in_use()) [[unlikely]] {
+    if (const Status status = co_await wait_for_room(request); status != Status::kOk) {
+      co_return Reply::failed(status);
+    }
+    write(request);
+  } else {
+    send(service_.deliver_, request);
+  }
+  ++service_.written_;
   if (service_.options_.long_polling) {
     service_.connections_.disconnect(request.user, number_);
     end_connection(request.user);
-  } else if (service_.options_.idle_after) {
+  } else if (service_.idle_limit_) {
     service_.connections_.touch(request.user, service_.tick());
   }
   co_return Reply{};
@@ -85,13 +94,18 @@ Task<Reply> PushService::Server::relay(Request request, PushService& home, Time 
 
 /// Messages to a user who has moved go astray until all regions know of it. So the device fetches
 /// the missed ones only after that time.
-Task<Reply> PushService::Server::accept(const Request& request, const Packet& packet) {
+Task<Reply> PushService::Server::accept(const Request& request, Packet& packet) {
   const Duration cost = service_.options_.connect.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  if (packet.is_abandoned() || !host().serves()) {
+  if (handshake_.knows(request.operation)) {
+    if (Reply reply = co_await handshake_.run(request, packet); !reply.ok()) {
+      co_return reply;
+    }
+  }
+  if (packet.is_abandoned() || is_given_up(request, host().kernel().now()) || !host().serves()) {
     co_return Reply::failed(host().serves() ? Status::kTimeout : Status::kRefused);
   }
   if (std::ssize(users_) > 2 * connections) {
@@ -104,6 +118,10 @@ Task<Reply> PushService::Server::accept(const Request& request, const Packet& pa
   }
   ++connections;
   service_.returning_.erase(request.user);
+  service_.buffers_->clear(request.user);
+  if (service_.ages_) {
+    service_.ages_->open(request.user);
+  }
   service_.passages_.record(request.user, packet.caller());
   if (service_.announce(request.user, true)) {
     const Time since = host().kernel().now();
@@ -111,7 +129,9 @@ Task<Reply> PushService::Server::accept(const Request& request, const Packet& pa
     host().note(request.trace, TimeCause::kWaiting, since);
   }
   if (service_.on_connect_) {
-    send(*service_.on_connect_, request);
+    Request news = request;
+    news.value = has_handshake_end(request) ? 0 : request.value;
+    send(*service_.on_connect_, news);
   }
   co_return Reply{};
 }

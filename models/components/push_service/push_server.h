@@ -14,6 +14,10 @@ class PushService::Server final : public KeyedServer, private HostListener {
  public:
   Server(PushService& service, std::uint32_t number, Host& host);
 
+  void connect(const Directory& directory) {
+    handshake_.connect(host(), nullptr, service_.handshake_, directory);
+  }
+
   Task<Reply> handle(const Request& request, Packet& packet) override;
 
   [[nodiscard]] std::uint32_t number() const { return number_; }
@@ -26,6 +30,9 @@ class PushService::Server final : public KeyedServer, private HostListener {
             Duration unnoticed = {},
             Duration least = {});
 
+  /// Sends a message to a device, or keeps it while that is stalled.
+  void write(const Request& message);
+
   /// Closes its connections evenly over this time.
   void drain(Duration time);
 
@@ -37,8 +44,15 @@ class PushService::Server final : public KeyedServer, private HostListener {
  private:
   Task<Reply> push(const Request& request, Time awaited_until);
   Task<Reply> relay(Request request, PushService& home, Time awaited_until);
-  Task<Reply> accept(const Request& request, const Packet& packet);
+  Task<Reply> accept(const Request& request, Packet& packet);
   Task<Reply> disconnect(const Request& request);
+  /// Applies `when_full`. The result is kOk if the message may be written.
+  Task<Status> wait_for_room(const Request& message);
+
+  [[nodiscard]] bool holds(std::uint64_t user) const {
+    return service_.connections_.server_of(user) == number_;
+  }
+
   void send(const CallTarget& target, Request message);
 
   Task<void> end_poll(std::uint64_t user);
@@ -53,6 +67,7 @@ class PushService::Server final : public KeyedServer, private HostListener {
   PushService& service_;
   std::uint32_t number_;
   RandomStream costs_;
+  StepRunners handshake_;
 
   // While users leave: all its users, and some former ones. It saves searches of the whole map.
   std::vector<std::uint64_t> users_;

@@ -15,17 +15,6 @@ namespace {
 
 const ComponentRegistration<PushService> registration;
 
-/// The time resolution for finding idle connections.
-constexpr Duration kTick = 1s;
-
-ConnectionMap connections_of(const PushService::Options& options, std::uint64_t connected) {
-  return options.idle_after
-             ? ConnectionMap(connected,
-                             {.idle_limit_ticks =
-                                  static_cast<ConnectionMap::Tick>(*options.idle_after / kTick)})
-             : ConnectionMap(static_cast<std::uint64_t>(options.users), connected);
-}
-
 /// Each view stands for a share of the devices, and sends their heartbeats. A device does not give
 /// up, unless the scenario counts its retries.
 ClientKeys device_keys_of(const PushService::Options& options) {
@@ -54,28 +43,6 @@ LifeKeys life_of(const PushService::Options& options) {
 
 }  // namespace
 
-/// Closes idle connections once per tick.
-class PushService::IdleCheck final : public Event {
- public:
-  explicit IdleCheck(PushService& service) : service_(service) { schedule(); }
-
-  ~IdleCheck() { service_.kernel().cancel(*this); }
-
-  void run() override {
-    service_.close_idle();
-    schedule();
-  }
-
-  [[nodiscard]] std::string describe() const override {
-    return "idle connections of " + service_.name();
-  }
-
- private:
-  void schedule() { service_.kernel().schedule_in(kTick, *this); }
-
-  PushService& service_;
-};
-
 Profile PushService::profile(const Options& options) {
   constexpr double kConnectionBytes = 48;
   const auto connected = static_cast<double>(options.connected);
@@ -88,12 +55,22 @@ Profile PushService::profile(const Options& options) {
        .calls = {{.to = options.deliver, .times = online, .certain = false, .is_awaited = false}},
        .precision = Profile::Precision::kLowerBound,
        .shard_key = Profile::ShardKey::kUser,
-       .may_do_more = true},
-      {.name = "connect", .works = {{options.connect}}},
-      {.name = "disconnect", .shard_key = Profile::ShardKey::kUser}};
+       .may_do_more = true}};
+  add_operations(options.steps(), {}, {}, options.replicas, profile);
+  profile.operations.push_back({.name = "disconnect", .shard_key = Profile::ShardKey::kUser});
+  Profile::Operation& handshake = profile.operations[1];
+  handshake.works.push_back({options.connect});
+  handshake.precision = std::min(handshake.precision, Profile::Precision::kMeans);
   if (options.on_connect) {
-    profile.operations[1].calls = {{*options.on_connect, 1, false}};
+    handshake.calls.push_back({*options.on_connect, 1, false});
   }
+  if (options.max_age) {
+    const double cycle = options.max_age->mean() + options.reconnect_after.mean();
+    profile.sources = {{.to = options.through.value_or(CallReference{"", "connect", {}}),
+                        .per_second = connected * 1e9 / cycle}};
+  }
+  profile.settings.push_back({kStalledDevices, QuantityKind::kCount});
+  profile.has_connections = true;
   if (options.through) {  // a device without its connection dials again
     profile.operations[2].calls = {
         {.to = *options.through, .times = 0, .certain = false, .is_awaited = false}};
@@ -112,6 +89,9 @@ PushService::PushService(const ComponentContext& context, const Options& options
                   .life = life_of(options),
                   .stops_removed = true}),
       options_(options),
+      steps_(options.handshake.empty() ? OnKeys() : options.steps()),
+      handshake_(compile_operations(steps_, {}, {})),
+      idle_check_(kernel()),
       device_keys_(std::make_shared<const ClientKeys>(device_keys_of(options))),
       waits_(random("reconnect")) {
   hear_of_failures();
@@ -124,8 +104,12 @@ Endpoint& PushService::make_replica(Host& host) {
       servers_.size(),
       std::size_t{kBroken - 2},
       "a push service starts at most 32,000 servers in a run; write fewer deployments");
-  return *servers_.emplace_back(
+  Server& server = *servers_.emplace_back(
       std::make_unique<Server>(*this, static_cast<std::uint32_t>(number), host));
+  if (directory_) {
+    server.connect(*directory_);
+  }
+  return server;
 }
 
 void PushService::on_stopping(std::size_t index, Duration open_for) {
@@ -154,6 +138,14 @@ void PushService::connect(const Directory& directory) {
   const Population* const population = deliver_.component->population();
   users_ = population == nullptr ? std::vector{deliver_.component}
                                  : directory.seen_from({}).find_all(population->name);
+  const std::vector<Host*>& devices = users_.front()->hosts();
+  const std::optional<LinkOptions>& access = devices.front()->options().access;
+  buffers_.emplace(options_.send_buffer, access ? access->bandwidth_bps : 0);
+  find_idle_limit(directory);
+  directory_.emplace(directory);
+  for (const auto& server : servers_) {
+    server->connect(directory);
+  }
   supervise_first_replicas();
 }
 
@@ -168,14 +160,12 @@ void PushService::start() {
   find_ways();
   add_first_connections();
   start_heartbeats();
-  if (options_.idle_after) {
-    idle_check_ = std::make_unique<IdleCheck>(*this);
-  }
+  start_limits();
 }
 
 void PushService::add_first_connections() {
   const auto connected = static_cast<std::uint64_t>(options_.connected);
-  connections_ = connections_of(options_, connected / peers_.size());
+  connections_ = make_connections(connected / peers_.size());
   std::size_t own = 0;
   for (std::uint64_t index = 0; index < connected; ++index) {
     const std::uint64_t user = homes_->connected_user(index);
@@ -188,19 +178,6 @@ void PushService::add_first_connections() {
     connections_.connect(
         user, server.number(), static_cast<ConnectionMap::Tick>(age * static_cast<double>(tick())));
     ++server.connections;
-  }
-}
-
-ConnectionMap::Tick PushService::tick() const {
-  return static_cast<ConnectionMap::Tick>(
-      (options_.idle_after.value_or(Duration::zero()) + kernel().now()) / kTick);
-}
-
-void PushService::close_idle() {
-  for (const ConnectionMap::Connection& idle : connections_.take_idle(tick())) {
-    if ((idle.server & kBroken) == 0) {
-      servers_[idle.server]->end_connection(idle.user);
-    }
   }
 }
 
@@ -218,7 +195,11 @@ void PushService::send_back(const std::vector<std::uint64_t>& users,
                             Duration unnoticed,
                             Duration least) {
   std::vector<std::vector<UserReturns::Return>> by_place(devices_.size());
+  has_lost_many_ = has_lost_many_ || users.size() > 1;
   for (const std::uint64_t user : users) {
+    if (stalled_ > 0 && waits_for_stall(user)) {
+      continue;
+    }
     const Duration noticed =
         least + Law::to_duration(waits_.uniform() * static_cast<double>(unnoticed.count()));
     const Duration wait = add_saturating(noticed, options_.reconnect_after.sample_duration(waits_));
@@ -229,9 +210,8 @@ void PushService::send_back(const std::vector<std::uint64_t>& users,
       continue;
     }
     Devices& devices = devices_[place];
-    auto begin = [&devices, returns = std::move(by_place[place])]() mutable {
-      std::erase_if(devices.returns, [](const auto& one) { return !one->pending(); });
-      devices.returns.push_back(std::make_unique<UserReturns>(*devices.way, std::move(returns)));
+    auto begin = [&devices, returns = std::move(by_place[place])] {
+      devices.returns->add(returns);
     };
     if (Region& there = devices.way->phones().region(); &there == &region()) {
       begin();

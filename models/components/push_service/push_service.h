@@ -10,13 +10,18 @@
 #include "models/common/client/lasting_connections.h"
 #include "models/common/servers/host_keys.h"
 #include "models/common/servers/life/replica_set.h"
+#include "models/common/steps/step_operations.h"
+#include "models/components/push_service/connection_ages.h"
 #include "models/components/push_service/connection_map.h"
 #include "models/components/push_service/passages.h"
+#include "models/components/push_service/send_buffers.h"
 #include "models/components/push_service/user_homes.h"
 #include "models/components/push_service/user_returns.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"
+#include "sim/kernel/timer.h"
 #include "sim/random/law.h"
+#include "sim/station/signal.h"
 
 namespace napkin::components {
 
@@ -36,6 +41,10 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   static constexpr std::string_view kKind = "push_service";
   static constexpr std::string_view kSynonyms = "websocket websockets socket sockets sse";
 
+  static constexpr const char* kStalledDevices = "stalled_devices";
+
+  enum class WhenFull : std::uint8_t { kClose, kDrop, kBlock };
+
   struct Options {
     std::int64_t replicas = 1;
     std::int64_t users = 0;
@@ -46,6 +55,10 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
     std::optional<CallReference> through;
     bool long_polling = false;
     std::optional<Duration> idle_after;
+    std::optional<Law> max_age;
+    std::optional<std::int64_t> send_buffer;
+    std::optional<WhenFull> when_full;
+    Steps handshake;
     Law push;
     Law connect;
     Law reconnect_after;
@@ -53,6 +66,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
     StopKeys stop;
     std::optional<ClientKeys> client;  ///< of the devices
     HostKeys host;
+
+    [[nodiscard]] OnKeys steps() const { return {{"connect", handshake}}; }
   };
 
   [[nodiscard]] static Profile profile(const Options& options);
@@ -80,8 +95,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   [[nodiscard]] std::string layout() const override;
   void report_notices(Notices& notices) const override;
 
-  void limit_jump(JumpLimit& /*limit*/) const override {}
-
+  void limit_jump(JumpLimit& limit) const override;
+  std::optional<double> set(std::string_view key, double value) override;
   void on_failed(Region& here, const FailedRequest& request) const override;
   void reach_by(const Name& name) override;
 
@@ -89,7 +104,6 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   friend void declare(Measures<PushService>& measures);
 
   class Server;
-  class IdleCheck;
   class PushClient;
   class DialClient;
 
@@ -101,7 +115,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
     std::unique_ptr<PushConnect> way;
     Client* client = nullptr;
     std::unique_ptr<PollingDevices> polling{};
-    std::vector<std::unique_ptr<UserReturns>> returns{};
+    std::unique_ptr<UserReturns> returns{};
   };
 
   [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
@@ -126,6 +140,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   /// Records a push that cannot reach a user who wants to be online. It decides nothing.
   [[nodiscard]] bool lacks_connection(std::uint64_t user, std::optional<std::uint32_t> entry) const;
   void note_push(std::uint64_t user, std::optional<std::uint32_t> entry);
+  void note_undelivered();
+  void count_lost(Region& here, const FailedRequest& message) const;
 
   /// An entry has left the connection map.
   void forget(std::uint32_t entry);
@@ -135,11 +151,32 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   void send_back(const std::vector<std::uint64_t>& users,
                  Duration unnoticed = {},
                  Duration least = {});
+
+  // The ends of healthy connections, see push_limits.cpp.
+  void find_idle_limit(const Directory& directory);
+  [[nodiscard]] ConnectionMap make_connections(std::uint64_t connected) const;
+  void start_limits();
   /// In seconds; the first connections are older than the run.
   [[nodiscard]] ConnectionMap::Tick tick() const;
   void close_idle();
+  [[nodiscard]] bool was_really_quiet(const ConnectionMap::Connection& idle);
+  void close_old(std::uint64_t user);
+  /// Its device connects again. Requires: the user has a working connection.
+  void close(std::uint64_t user);
+  /// The same for a user who has just left the map.
+  void reconnect(std::uint64_t user, std::uint32_t server);
+  void note_quiet_connections(Notices& notices) const;
+
+  // Stalled devices, see push_buffers.cpp.
+  void end_stall(std::uint64_t user);
+  /// The user has lost the connection. True if the device connects again only after its stall.
+  [[nodiscard]] bool waits_for_stall(std::uint64_t user);
+  void lose_held(const Request& message);
 
   Options options_;
+  OnKeys steps_;
+  StepPrograms handshake_;  // empty without steps
+  std::optional<Directory> directory_;
   OperationId push_{};
   OperationId connect_{};
   OperationId disconnect_{};
@@ -149,8 +186,17 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   std::optional<CallTarget> through_;
   ConnectionMap connections_{0, 0};
   Passages passages_;
+  Signal devices_read_;  // or have lost their connection
   std::vector<std::unique_ptr<Server>> servers_;
-  std::unique_ptr<IdleCheck> idle_check_;
+  std::optional<Duration> idle_limit_;
+  bool is_closed_by_proxy_ = false;  // and not by `idle_after`, so the device connects again
+  std::int64_t closed_by_proxy_ = 0;
+  std::int64_t written_ = 0;  // messages to connections
+  bool has_lost_many_ = false;
+  Timer idle_check_;
+  std::optional<ConnectionAges> ages_;
+  std::optional<SendBuffers> buffers_;
+  std::uint64_t stalled_ = 0;  // the first so many of the connected users
   std::shared_ptr<const ClientKeys> device_keys_;
   std::vector<DialClient*> device_clients_;
   RandomStream waits_;

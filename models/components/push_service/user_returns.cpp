@@ -10,6 +10,7 @@ PolicyKeys policy_of_devices(const ClientKeys& keys) {
   PolicyKeys policy;
   policy.deadline = keys.deadline;
   policy.retry = keys.retry;
+  policy.is_handshake = true;
   return policy;
 }
 
@@ -38,11 +39,11 @@ Task<void> PushConnect::connect(std::uint64_t user) {
   }
 }
 
-UserReturns::UserReturns(PushConnect& connect, std::vector<Return> returns)
-    : connect_(connect), returns_(std::move(returns)) {
-  std::sort(returns_.begin(), returns_.end(), [](const Return& a, const Return& b) {
-    return a.at != b.at ? a.at < b.at : a.user < b.user;
-  });
+void UserReturns::add(const std::vector<Return>& returns) {
+  for (const Return& one : returns) {
+    returns_.push(one);
+  }
+  connect_.phones().kernel().cancel(*this);
   schedule();
 }
 
@@ -51,7 +52,8 @@ UserReturns::~UserReturns() {
 }
 
 void UserReturns::run() {
-  const std::uint64_t user = returns_[next_++].user;
+  const std::uint64_t user = returns_.top().user;
+  returns_.pop();
   schedule();
   if (connect_.phones().up()) {
     connect_.phones().tasks().start(connect_.connect(user));
@@ -63,9 +65,9 @@ std::string UserReturns::describe() const {
 }
 
 void UserReturns::schedule() {
-  if (next_ < returns_.size()) {
+  if (!returns_.empty()) {
     Kernel& kernel = connect_.phones().kernel();
-    kernel.schedule_at(std::max(returns_[next_].at, kernel.now()), *this);
+    kernel.schedule_at(std::max(returns_.top().at, kernel.now()), *this);
   } else {
     returns_ = {};
   }

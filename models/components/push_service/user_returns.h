@@ -1,9 +1,11 @@
 #pragma once
 
-#include <cstddef>  // size_t
+#include <compare>
 #include <cstdint>  // uint64_t
-#include <string>   // string
-#include <vector>   // vector
+#include <functional>
+#include <queue>
+#include <string>  // string
+#include <vector>  // vector
 
 #include "models/common/calls/caller.h"
 #include "sim/kernel/event.h"
@@ -33,18 +35,23 @@ class PushConnect {
   Caller caller_;
 };
 
-/// The users of a dead server connect again, one by one.
+/// Disconnected users connect again, one by one.
 ///
-/// Keeps one pending event; later returns wait in a sorted list.
+/// Keeps one pending event; later returns wait in a heap.
 class UserReturns final : public Event {
  public:
   struct Return {
     Time at;
     std::uint64_t user;
+
+    friend auto operator<=>(const Return&, const Return&) = default;
   };
 
-  UserReturns(PushConnect& connect, std::vector<Return> returns);
+  explicit UserReturns(PushConnect& connect) : connect_(connect) {}
+
   ~UserReturns();
+
+  void add(const std::vector<Return>& returns);
 
   void run() override;
   [[nodiscard]] std::string describe() const override;
@@ -53,8 +60,7 @@ class UserReturns final : public Event {
   void schedule();
 
   PushConnect& connect_;
-  std::vector<Return> returns_;
-  std::size_t next_ = 0;
+  std::priority_queue<Return, std::vector<Return>, std::greater<>> returns_;
 };
 
 /// Long polling: the devices receive the reply to a request for messages, and ask again at once.

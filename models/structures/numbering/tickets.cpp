@@ -21,6 +21,10 @@ class Tickets final : public StructureOf<Tickets> {
   Tickets(const Options& options, const CopyInfo& /*info*/)
       : range_(options.range), server_({.first = options.first, .stride = options.step}) {}
 
+  static IdRange id_range(const Options& options) {
+    return {static_cast<std::uint64_t>(options.range), static_cast<std::uint64_t>(options.step)};
+  }
+
   Reply next(const Command& /*command*/) {
     const auto range = server_.take(range_);
     return range ? Reply{.value = static_cast<std::uint64_t>(range->first)}
@@ -50,7 +54,7 @@ void declare(Declaration<Tickets::Options>& keys) {
       .at_least(1)
       .at_most("1G")
       .otherwise("1")
-      .help("ids that a caller gets at once, and then gives out itself")
+      .help("ids that a calling server gets at once, and then gives out itself")
       .setting()
       .more("busy", "a crash leaves a larger gap in the ids");
 }
@@ -58,7 +62,7 @@ void declare(Declaration<Tickets::Options>& keys) {
 void declare(Operations<Tickets>& operations) {
   operations.add("next", &Tickets::next)
       .returns(Result::kNumber)
-      .help("returns a new id, or the first id of a new range; conflict if all ids are used");
+      .help("returns a new id; conflict if all ids are used");
 }
 
 const StructureRegistration<Tickets> registration;

@@ -11,6 +11,10 @@ struct CrashInPlace final : HostVerb {
       host.restart();
     }
   }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return watch_stop(found, target());
+  }
 };
 
 void declare(Declaration<CrashInPlace>& keys) {

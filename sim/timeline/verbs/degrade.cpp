@@ -76,7 +76,8 @@ Effects Degrade::effects(RunningSystem& system, const OccurrenceKeys& when) cons
         when,
         targets[0],
         [faults](Host& host) { host.add_card_faults(*faults); },
-        [faults](Host& host) { host.remove_card_faults(*faults); });
+        [faults](Host& host) { host.remove_card_faults(*faults); },
+        [this](const RunningSystem::Hosts& found) { return watch_messages(found, target()); });
   }
   Region& one = *system.regions_of(targets[0]).front();
   Region& other = *system.regions_of(targets[1]).front();
@@ -107,7 +108,13 @@ Effect Degrade::degrade_line(RunningSystem& system, Region& from, Region& to) co
     degraded.changes.erase(std::ranges::find(degraded.changes, this));
     apply_all();
   };
-  return {.region = &from, .start = start, .end = end};
+  const auto watch = [&line, &from] {
+    const auto count = [&line, &from] {
+      return line.transmitter.bytes() + static_cast<std::uint64_t>(from.messages().lost);
+    };
+    return EventWatch::of(count, "no message used this line in that time");
+  };
+  return {.region = &from, .start = start, .end = end, .watch = watch};
 }
 
 LinkOptions Degrade::over(LinkOptions line) const {

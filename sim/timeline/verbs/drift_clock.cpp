@@ -13,6 +13,10 @@ struct DriftClock final : HostVerb {
   static void drift(Host& host, std::int64_t ppm) {
     host.clock().set_drift(host.kernel().now(), ppm * 1000);
   }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return watch_clocks(found, target());
+  }
 };
 
 void declare(Declaration<DriftClock>& keys) {

@@ -27,7 +27,16 @@ struct Heal final : TimelineVerb {
           }
         }
       };
-      effects.push_back({.region = region.get(), .start = start});
+      const auto watch = [&system, own = region.get()] {
+        const auto is_cut = [own](const auto& other) {
+          return other.get() != own && own->line_to(other->id()).blocks != 0;
+        };
+        const auto is_marked = [](const auto& host) { return host->blocks_from != 0; };
+        return EventWatch::known(std::ranges::none_of(system.regions(), is_cut) &&
+                                     std::ranges::none_of(own->hosts(), is_marked),
+                                 "there was no partition; restart and resume end other faults");
+      };
+      effects.push_back({.region = region.get(), .start = start, .watch = watch});
     }
     return effects;
   }

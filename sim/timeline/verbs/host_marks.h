@@ -28,7 +28,9 @@ inline Effect mark_hosts(Region& region,
   };
   const auto end = [marks](Host& host) { host.blocks_from &= ~marks.from; };
   const auto hits = [find](const Host& host) { return std::ranges::count(find(), &host) > 0; };
-  return effect_on_hosts(region, find_anew, start, end, {hits, std::move(stops), "heal"});
+  Effect effect = effect_on_hosts(region, find_anew, start, end, {hits, std::move(stops), "heal"});
+  effect.watch = [&region] { return watch_blocked(region); };
+  return effect;
 }
 
 }  // namespace napkin

@@ -21,6 +21,10 @@ struct Kill final : HostVerb {
                ? std::optional(MoveCause{.returns_empty = true})
                : std::nullopt;
   }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return watch_stop(found, target());
+  }
 };
 
 void declare(Declaration<Kill>& keys) {

@@ -50,8 +50,10 @@ struct Partition final : TimelineVerb {
         line.blocks |= bit;
         event.regions = {sender.name(), receiver.name()};
       };
-      effects.push_back(
-          {.region = &sender, .start = start, .end = [&line, bit] { line.blocks &= ~bit; }});
+      effects.push_back({.region = &sender,
+                         .start = start,
+                         .end = [&line, bit] { line.blocks &= ~bit; },
+                         .watch = [&sender] { return watch_blocked(sender); }});
       return;
     }
     const auto mark = [&](const Address& side, const HostMarks& marks) {

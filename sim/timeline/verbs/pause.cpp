@@ -9,6 +9,16 @@ struct Pause final : HostVerb {
   void end(Host& host) const override { host.resume(); }
 
   [[nodiscard]] PlaceEffect on_places() const override { return {true, "resume"}; }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    const auto is_paused = [](const Host* host) {
+      return host->paused() && !host->pauses_itself();
+    };
+    return std::ranges::all_of(found, is_paused)
+               ? EventWatch::known(true,
+                                   target() + " was already paused; name a host that is running")
+               : watch_stop(found, target());
+  }
 };
 
 void declare(Declaration<Pause>& keys) {

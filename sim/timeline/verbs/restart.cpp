@@ -8,6 +8,12 @@ struct Restart final : HostVerb {
     repair_place("restart", host);
     host.restart();
   }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return EventWatch::known(
+        std::ranges::all_of(found, &Host::up),
+        target() + " was not down; to restart a running host, write crash: " + target());
+  }
 };
 
 void declare(Declaration<Restart>& keys) {

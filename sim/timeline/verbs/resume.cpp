@@ -8,6 +8,13 @@ struct Resume final : HostVerb {
     repair_place("resume", host);
     host.resume();
   }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    const bool is_up = std::ranges::all_of(found, &Host::up);
+    return EventWatch::known(
+        std::ranges::none_of(found, &Host::paused),
+        target() + " was not paused" + (is_up ? "" : "; after a kill, write restart"));
+  }
 };
 
 void declare(Declaration<Resume>& keys) {

@@ -11,6 +11,19 @@ struct Slow final : HostVerb {
   [[nodiscard]] PlaceEffect on_places() const override { return {.lasts = true}; }
 
   void end(Host& host) const override { host.set_speed(1); }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    if (*speed == 1) {
+      return EventWatch::known(true, "100% is the normal speed; speed: 10% is ten times slower");
+    }
+    return watch_count(
+        found,
+        [](Host& host) {
+          return static_cast<std::uint64_t>(host.cores().busy().integral(host.kernel().now()));
+        },
+        target() + " used no CPU time then, and slow lengthens no wait; to delay its answers, " +
+            "write slow_link: " + target() + ", by: 200ms");
+  }
 };
 
 void declare(Declaration<Slow>& keys) {

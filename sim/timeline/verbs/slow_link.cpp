@@ -13,6 +13,11 @@ struct SlowLink final : HostVerb {
   }
 
   void end(Host& host) const override { host.extra_latency -= *by; }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return *by == Duration::zero() ? EventWatch::known(true, "it adds no latency; write by: 50ms")
+                                   : watch_messages(found, target());
+  }
 };
 
 void declare(Declaration<SlowLink>& keys) {

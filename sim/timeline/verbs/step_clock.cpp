@@ -9,6 +9,10 @@ struct StepClock final : HostVerb {
   void start(Host& host) const override { host.clock().step(*by); }
 
   void end(Host& host) const override { host.clock().step(-*by); }
+
+  [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
+    return watch_clocks(found, target());
+  }
 };
 
 void declare(Declaration<StepClock>& keys) {

@@ -1,0 +1,92 @@
+#include "sim/run/tipping.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "sim/base/ranges.h"
+#include "sim/run/conclude.h"
+#include "sim/stats/phases.h"
+
+namespace napkin {
+namespace {
+
+/// Nine more runs show an end that has a chance of 30% in 96% of the cases.
+constexpr std::uint64_t kSeedsMax = 9;
+constexpr std::uint64_t kEventsMax = 4'000'000;
+
+bool has_state(const RunResult& run, EpisodeState state) {
+  return find_in(run.episodes, state, &Episode::state) != nullptr;
+}
+
+bool recovers(const RunResult& run) {
+  return run.overloads.empty() && std::ranges::all_of(run.episodes, [](const Episode& one) {
+           return one.state == EpisodeState::kEnded;
+         });
+}
+
+/// Only the work that a full server does in vain can keep an outage going.
+bool was_full(const RunResult& run) {
+  const auto is_full_once = [](const ResourceResult& one) {
+    return one.role == ResourceRole::kHardware && !full_phases(one).empty();
+  };
+  return std::ranges::any_of(run.components, [&](const ComponentResult& component) {
+    return std::ranges::any_of(component.instances, [&](const InstanceResult& instance) {
+      return std::ranges::any_of(instance.resources, is_full_once);
+    });
+  });
+}
+
+/// What the other run does that the first does not; empty if they end alike.
+std::string difference(const ScenarioPlan& plan, const RunResult& first, const RunResult& other) {
+  if (recovers(first) && has_state(other, EpisodeState::kLasting)) {
+    return "service does not return";
+  }
+  if (recovers(other) && has_state(first, EpisodeState::kLasting)) {
+    return "service returns";
+  }
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const ExpectationResult& own = first.expectations[index];
+    const Verdict verdict = other.expectations[index].verdict;
+    if (verdict != own.verdict && verdict != Verdict::kInconclusive &&
+        own.verdict != Verdict::kInconclusive) {
+      return own.text + (verdict == Verdict::kMet ? " is met" : " is missed");
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+void note_tipping(const ScenarioPlan& plan,
+                  const Replications::Options& options,
+                  RunResult& result) {
+  if (!result.complete || result.replicated.size() != 1 || result.episodes.empty() || std::ranges::none_of(result.timeline, &TimelineEvent::is_fault) || !was_full(result)) {
+    return;
+  }
+  Replications::Options runs = options;
+  runs.warm_up = result.warm_up;
+  std::uint64_t events = 0;
+  for (std::uint64_t count = 1; count <= kSeedsMax && events + result.events <= kEventsMax;
+       ++count) {
+    runs.seed = options.seed + count;
+    Replications other(plan, runs);
+    other.run(1);
+    if (other.stopped()) {
+      return;
+    }
+    events += other.results().front().events;
+    if (const std::string end = difference(plan, result, conclude(plan, other.results()));
+        !end.empty()) {
+      result.notices.add(NoticeCode::kTipping,
+                         "",
+                         worded("Runs of this fault tip either way: with --seed {seed}, {end}; "
+                                "napkin check judges many runs",
+                                {{"seed", std::to_string(runs.seed)}, {"end", end}}));
+      return;
+    }
+  }
+}
+
+}  // namespace napkin

@@ -1,0 +1,56 @@
+#include "sim/timeline/watches.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/net/region.h"
+
+namespace napkin {
+
+EventWatch watch_count(const RunningSystem::Hosts& hosts,
+                       const std::function<std::uint64_t(Host&)>& count,
+                       std::string reason) {
+  const auto sum = [hosts, count] {
+    std::uint64_t all = 0;
+    for (Host* const host : hosts) {
+      all += count(*host);
+    }
+    return all;
+  };
+  return EventWatch::of(sum, std::move(reason));
+}
+
+/// A message that the network loses is in no count of a host.
+EventWatch watch_messages(const RunningSystem::Hosts& hosts, const std::string& name) {
+  const auto count = [](const Host& host) {
+    return host.traffic() + static_cast<std::uint64_t>(host.region().messages().lost);
+  };
+  return watch_count(hosts, count, "no message went to or from " + name + " in that time");
+}
+
+EventWatch watch_clocks(const RunningSystem::Hosts& hosts, const std::string& name) {
+  return watch_count(
+      hosts,
+      [](Host& host) { return host.clock().reads(); },
+      "nothing on " + name + " read its clock; timeouts and timers run on the true time");
+}
+
+EventWatch watch_stop(const RunningSystem::Hosts& hosts, const std::string& name) {
+  const auto is_down = [](const Host* host) { return !host->up() && !host->is_stopped(); };
+  if (std::ranges::all_of(hosts, is_down)) {
+    return EventWatch::known(true, name + " was already down; name a host that is running");
+  }
+  const auto idle_because = [hosts, name] {
+    return std::ranges::all_of(hosts, [](const Host* host) { return host->traffic() == 0; })
+               ? "no message went to or from " + name + " in the whole run; name a host in use"
+               : "";
+  };
+  return {idle_because, true};
+}
+
+EventWatch watch_blocked(Region& region) {
+  return EventWatch::of([&region] { return region.messages().blocked; },
+                        "no message tried to cross it; separate parts that call each other");
+}
+
+}  // namespace napkin
