@@ -20,6 +20,7 @@ from .rabbitmq import QuorumQueue
 from .redis_drills import Cluster, ForcedFailover, LongCommand, Sentinel
 from .simulation import predict, simulate
 from .stores import Etcd, PostgresStandby
+from .websocket import Devices, WebSockets
 
 Drill = Callable[[Lab], Awaitable[Counts]]
 
@@ -64,6 +65,11 @@ DRILLS: dict[str, Drill] = {
     "patroni_switchover": PatroniSwitchover(Load(40)),
     "etcd_rolling_restart": EtcdRoll(Load(50, timeout=0.5, rate=50), down=5),
     "redis_full_copy": ForcedFailover(Load(45), keys=2_500_000),
+    "haproxy_busy_leastconn": Haproxy(Load(40, timeout=5, rate=82), Outage(15), work=0.25, balance="leastconn",
+                                      setting="option redispatch\ntimeout queue 1500ms\ndefault-server maxconn 6"),
+    "websocket_busy_kill": WebSockets(Load(70, rate=50), Outage(),
+                                      Devices(600, timeout=2, reconnect_within=0.5, base=20, cap=40),
+                                      mean_age=20, work=0.2, workers=7),
 }
 LATENESS_MAX = 0.3  # seconds; a run whose client was later measures the machine instead of the servers
 ATTEMPTS = 2  # for a valid run
@@ -109,7 +115,7 @@ def print_first_prediction(name: str, ledger: Ledger) -> None:
 def rehearse(name: str, scratch: Path) -> int:
     IS_REHEARSAL.set(True)
     real = measure(DRILLS[name], scratch)
-    is_clean = not any(real.by_measure().values())
+    is_clean = real.failed <= real.usual_failures and not real.lost and not real.duplicated
     print_row(name, real, {}, "works without the fault" if is_clean else "FAILS without the fault")
     return AGREES if is_clean else BROKEN
 

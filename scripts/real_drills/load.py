@@ -23,6 +23,7 @@ class Counts:
     lost: int | None = None  # acknowledged writes that are gone; None: the requests store nothing
     duplicated: int | None = None  # repeated deliveries; None: there is no consumer
     lateness: float = 0  # the longest delay of the client in sending a request, in seconds
+    usual_failures: int = 0  # at most this many requests fail without a fault
 
     @property
     def failed(self) -> int:

@@ -33,6 +33,7 @@ class Proxy:
     slowdown: Slowdown | None = None  # of one server, instead of an outage
     checked: str = "/health"  # the path of the checks of HAProxy
     backups: int = 0  # of HAProxy; they are the first servers, and an outage hits the last ones
+    balance: str = "roundrobin"  # of HAProxy
 
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
         raise NotImplementedError
@@ -50,27 +51,31 @@ class Proxy:
         return await self.load.send(lambda _: http(front, self.method), fault)
 
 
+def start_nginx(lab: Lab, port: int, servers: list[int], setting: str) -> None:
+    folders = " ".join(f"{use}_temp_path buffers;" for use in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    upstream = " ".join(f"server {HOST}:{server};" for server in servers)
+    lab.start("nginx", "-p", lab.folder, "-e", "stderr", "-c", lab.write("nginx.conf", f"""
+        daemon off; master_process off; pid nginx.pid;
+        events {{ worker_connections 4096; }}
+        http {{
+          access_log off; {folders}
+          upstream web {{ {upstream} }}
+          server {{
+            listen {HOST}:{port};
+            location / {{ proxy_pass http://web; {setting} }}
+          }}
+        }}"""))
+
+
 class Nginx(Proxy):
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
-        folders = " ".join(f"{use}_temp_path buffers;" for use in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        upstream = " ".join(f"server {HOST}:{server};" for server in servers)
-        lab.start("nginx", "-p", lab.folder, "-e", "stderr", "-c", lab.write("nginx.conf", f"""
-            daemon off; master_process off; pid nginx.pid;
-            events {{ worker_connections 4096; }}
-            http {{
-              access_log off; {folders}
-              upstream web {{ {upstream} }}
-              server {{
-                listen {HOST}:{port};
-                location / {{ proxy_pass http://web; proxy_read_timeout 1s; {self.setting} }}
-              }}
-            }}"""))
+        start_nginx(lab, port, servers, f"proxy_read_timeout 1s; {self.setting}")
 
 
 class Haproxy(Proxy):
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
         lines = ["global", "maxconn 400", "nbthread 1",
-                 "listen web", "mode http", f"bind {HOST}:{port}", "balance roundrobin",
+                 "listen web", "mode http", f"bind {HOST}:{port}", f"balance {self.balance}",
                  f"option httpchk GET {self.checked}",
                  "timeout client 30s", "timeout connect 1s", "timeout server 1s", self.setting,
                  *(f"server s{server} {HOST}:{server} check{' backup' if server in servers[:self.backups] else ''}"
