@@ -148,6 +148,9 @@ class CacheBalancer {
     }
     const bool is_on_devices = cache.part->plan.profile.load.has_value();
     cache.obstacle = is_on_devices ? Obstacle::kDevices : use.obstacle();
+    if (cache.obstacle == Obstacle::kNone && use.has_unknown_sizes && cache.profile->counts_bytes) {
+      cache.obstacle = Obstacle::kSizes;  // they decide how many objects fit
+    }
     if (cache.obstacle == Obstacle::kNone) {
       cache.has_default_keys = 2 * use.default_reads > use.all.reads;
       calculate(use, sizes, cache);

@@ -62,7 +62,8 @@ std::string difference(const ScenarioPlan& plan, const RunResult& first, const R
 void note_tipping(const ScenarioPlan& plan,
                   const Replications::Options& options,
                   RunResult& result) {
-  if (!result.complete || result.replicated.size() != 1 || result.episodes.empty() || std::ranges::none_of(result.timeline, &TimelineEvent::is_fault) || !was_full(result)) {
+  if (!result.complete || result.replicated.size() != 1 || result.episodes.empty() ||
+      std::ranges::none_of(result.timeline, &TimelineEvent::is_fault) || !was_full(result)) {
     return;
   }
   Replications::Options runs = options;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/components/push_service/push_server.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -44,6 +45,7 @@ Task<Status> PushService::Server::wait_for_room(const Request& message) {
 void PushService::Server::write(const Request& message) {
   if (SendBuffers::Stall* const stall = service_.buffers_->stall_of(message.user)) [[unlikely]] {
     stall->bytes += message.bytes;
+    note_path(host(), "slow_device");
     stall->held.push_back(message);
     stall->held.back().trace = {};
   } else {
