@@ -1,5 +1,5 @@
 """Measures how costs grow: ten times the calls to a structure, with and without its checker, ten times the load
-of a pool, and limits of memory.
+of a pool, ten times the rolls of a timeline, and limits of memory.
 
 Usage: growth.py NAPKIN. Ten times the work may cost at most 15 times the processor time and the memory. The two
 sizes alternate for three rounds, and the median ratio counts, as in the other benchmarks.
@@ -73,23 +73,36 @@ expect: [failed(go) == 0]
 """
 
 
+def rolls_scenario(rolls):
+    return f"""components:
+  users: {{kind: clients, arrivals: {{poisson: 10/s}}, calls: db.write}}
+  db: {{kind: sql, replicas: 3, replication: semi_sync, rows: 10k}}
+timeline: [{{at: 0s, every: {2 * SECONDS * 10**6 // rolls}us, do: db.roll}}]
+run: {{duration: {2 * SECONDS}s, trace: false}}
+expect: [completed(write) > 0]
+"""
+
+
 def report(name, figures, is_met):
     print(f"{name:<28}{figures:<44}{'met' if is_met else 'MISSED'}", flush=True)
     return is_met
 
 
-def report_growth(folder, name, small_text, large_text):
+def report_growth(folder, name, small_text, large_text, expected_status=0):
     rounds = [[cost(folder, text, "--max-wall", "30s") for text in (small_text, large_text)] for _ in range(ROUNDS)]
     time, memory = (statistics.median(large[index] / small[index] for small, large in rounds) for index in (1, 2))
     status = next((run[0] for pair in rounds for run in pair if run[0] != 0), 0)
     return report(name, f"time x{time:.1f}, memory x{memory:.1f}, status {status}",
-                  status == 0 and max(time, memory) <= GROWTH_MAX)
+                  status == expected_status and max(time, memory) <= GROWTH_MAX)
 
 
 verdicts = []
 with tempfile.TemporaryDirectory() as scratch:
     here = pathlib.Path(scratch)
-    for case in sys.argv[2:] or [*CASES, *POOLS]:
+    for case in sys.argv[2:] or [*CASES, *POOLS, "rolls"]:
+        if case == "rolls":  # most still wait at the end, which is a miss
+            verdicts.append(report_growth(here, case, rolls_scenario(2000), rolls_scenario(20000), expected_status=1))
+            continue
         if case in POOLS:
             verdicts.append(report_growth(here, case, pool_scenario(case, 2000), pool_scenario(case, 20000)))
             continue

@@ -297,6 +297,12 @@ set_tests_properties(Stores.DoEachOperationOfTheManual PROPERTIES LABELS gate)
 add_test(NAME Stores.FollowTheRealProcedures
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/procedures.py $<TARGET_FILE:napkin>)
 set_tests_properties(Stores.FollowTheRealProcedures PROPERTIES LABELS gate)
+add_test(NAME Connections.HaveTheirWholeLife
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/connections.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/meanings.py $<TARGET_FILE:napkin>)
+set_tests_properties(Connections.HaveTheirWholeLife Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
+  PROPERTIES LABELS gate)
 napkin_add_generator(Generated.SpellingsAgree generators/spellings.py gate 16 long 400)
 add_test(NAME Stores.HavePlansForTheirOperations
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/plans.py $<TARGET_FILE:napkin> postgresql cassandra)

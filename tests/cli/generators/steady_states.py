@@ -5,6 +5,9 @@ queue. Each load of `estimate` must be within 10% or three points of the run, or
 five of six systems must need no bound. A short run from a settled start must have the same misses; with three
 layers of caches, it may have more. A figure marked "roughly" may be off by ten points. For every sixth
 system, long runs must meet the objective at 90% of the steady load of `plan --max`, and fail at 110%.
+
+Half of the systems have new keys. Each seed also draws a cache whose objects differ in size by key, and there the
+settled start must agree with the long run in bytes and in latency too.
 """
 
 import json
@@ -42,6 +45,10 @@ def add_cache(draw, parts, read, write):
         return [{"call": "memo.get", "not_found": [*read, {"call": "memo.put"}]}]
     parts["memo"] |= {"behind": read[0]} | ({"lease": "1s"} if style == "lease" else {})
     return [{"call": "memo.get"}]
+
+
+def new_keys(draw):
+    return draw.choice([{}, {}, {"new_keys": "2%"}, {"new_keys": "20%"}])
 
 
 def draw_system(seed):
@@ -85,8 +92,40 @@ def draw_system(seed):
     parts["users"] = {"kind": "clients", "arrivals": {"poisson": "{load}"}, "key": key, "requests": [
         {"call": "edge.get" if "cdn" in has else "web.get", "share": f"{100 - writes}%"},
         {"call": "web.change", "share": f"{writes}%"}]}
+    parts["users"] |= new_keys(draw)
     return {"napkin": 1, "name": f"Seed {seed}", "params": {"load": f"{load}/s"}, "components": parts,
             "run": {"duration": "32s", "warm_up": "2s"}, "expect": ["p99(get) < 900ms", "error_rate(change) < 1%"]}
+
+
+def draw_sized_system(seed):
+    """Many small objects share a cache with fewer large ones. Its card sends one of the latter in 4 to 16ms."""
+    draw = random.Random(f"sizes {seed}")
+    small, large = draw.choice([500, 2000]), draw.choice([50_000, 200_000])
+    counts = {"small": draw.choice([300, 2000]), "large": draw.choice([1, 20, 200])}
+    sizes = {"small": draw.choice([f"{small}B", {"exponential": f"{small}B"}]), "large": f"{large}B"}
+    if counts["large"] > 20:
+        sizes["large"] = {"uniform": {"low": f"{large // 2}B", "high": f"{large * 3 // 2}B"}}
+    room = max(int(draw.uniform(0.4, 0.8) * (counts["small"] * small + counts["large"] * large)), 3 * large)
+    limit = draw.choice([{"ttl": "30s"}, {"capacity": counts["small"] // 2}, {"memory": f"{room}B"}])
+    parts = {"memo": {"kind": "cache", "bandwidth": "100Mbps"} | limit, "db": {"kind": "sql", "read": "3ms"},
+             "web": {"kind": "service", "on": {}}}
+    for name, first, rate in (("small", 0, 40), ("large", 10000, draw.choice([15, 20]))):
+        parts["web"]["on"][name] = [
+            {"call": "memo.get", "not_found": [{"call": "db.read"}, {"call": "memo.put", "bytes": sizes[name]}]}]
+        key = {"uniform": {"low": first, "high": first + counts[name] - 1}} if counts[name] > 1 else first
+        parts[f"{name}_users"] = {"kind": "clients", "arrivals": {"poisson": f"{rate}/s"}, "calls": f"web.{name}",
+                                  "key": key}
+    parts["small_users"] |= new_keys(draw)
+    return {"napkin": 1, "name": f"Seed {seed}", "components": parts,
+            "expect": ["hit_ratio(memo) >= 0%", "bandwidth(memo) >= 0bps", "mean(small) > 0s", "mean(large) > 0s"]}
+
+
+def check_sizes(folder, system):
+    later = napkin(folder, system | {"run": {"duration": "450s", "warm_up": "200s"}}, "run")
+    first = napkin(folder, system | {"run": {"duration": "8s", "replications": 16}}, "run", "--set=memo.warm=settled")
+    return [f"{one['text']}: {one['value']:.3g} after a settled start, and {other['value']:.3g} later"
+            for one, other in zip(first["expectations"], later["expectations"])
+            if abs(one["value"] - other["value"]) > max(0.15 * other["value"], 0.03)]
 
 
 def measured(run, line):
@@ -149,10 +188,13 @@ def main():
             system = draw_system(seed)
             wrong, has_bound = check_loads(pathlib.Path(scratch), system)
             wrong += check_capacity(pathlib.Path(scratch), system) if seed % 6 == 0 else []
-            failed += bool(wrong)
+            sized = draw_sized_system(seed)
+            wrong_sizes = check_sizes(pathlib.Path(scratch), sized)
+            failed += bool(wrong or wrong_sizes)
             bounded += has_bound
-            if wrong:
-                print(f"seed {seed}:", *wrong, json.dumps(system["components"]), sep="\n  ", flush=True)
+            for lines, one in ((wrong, system), (wrong_sizes, sized)):
+                if lines:
+                    print(f"seed {seed}:", *lines, json.dumps(one["components"]), sep="\n  ", flush=True)
     print(f"{count} systems: {failed} disagree, {bounded} have a bound")
     return 1 if failed or bounded > -(-count // 6) else 0
 

@@ -15,6 +15,8 @@ SERVERS_FAIL = [
     '{at: 5s, kill: NAME, for: 0.3s}]']
 FAILS_OVER = [".shards=1", ".replicas=3", ".fail_over_after=500ms"]
 FEW_DEVICES = [".connected=300", ".reconnect_after={uniform: {low: 0s, high: 3s}}"]
+STALLED = [".users=10", ".connected=10", "components.USERS.users=10",
+           "timeline=[{at: 1s, set: NAME.stalled_devices, to: 5}]"]
 # Kinds with a client of their own, and the settings that give it a choice of servers.
 SPARE_SERVERS = {"balancer": [".replicas=2"], "cache": [], "counters": FAILS_OVER, "key_value": [], "object_store": [],
                  "queue": [".brokers=3", ".replicas=3", ".fail_over_after=500ms"], "sql": FAILS_OVER,
@@ -103,6 +105,10 @@ CIRCUMSTANCES = {
     r"^push_service\.through": ["components.front={kind: balancer, to: [NAME.connect]}", *FEW_DEVICES, SERVER_DIES],
     r"\.dead_letters": ["components.failed={kind: queue, consumers: [{call: workers.process}]}", "PARENT.attempts=1",
                         "components.workers.on.process=[{fail: unavailable}]"],
+    r"^balancer\.quiet_timeout": [
+        ".to=[sockets.connect]", "components.USERS.calls=web.page",
+        "components.sockets={kind: push_service, users: 9, connected: 9, through: NAME.connect, "
+        "deliver: USERS.deliver}"],
     r"^balancer\.idle_timeout": ["components.web.idle_timeout=10ms"],
     r"^service\.idle_timeout": ["components.USERS.connections={idle_timeout: 1min}"],
     r"^cdn\.streams": [".timeout=500ms", "components.pictures.bandwidth=1Mbps"],
@@ -219,7 +225,7 @@ CIRCUMSTANCES = {
     r"^clients\.population": ["components.NAME={arrivals: null}", ".population=5", ".think_time=100ms"],
     r"^clients\.requests\[0\]\.bytes": [".bandwidth=1Mbps"],
     r"^clients\.calls": ["components.NAME={requests: null}", ".calls=shop.view"],
-    r"^clients\.(requests\[0\]\.)?key": ["components.shop={replicas: 3, balance: url_hash}"],
+    r"^clients\.((requests\[0\]\.)?key|new_keys)": ["components.shop={replicas: 3, balance: url_hash}"],
     r"^clients\.requests\[0\]\.priority": ["components.shop={cores: 1, order: priority}"],
     r"^clients\.(on|holds)$": [".holds.near={kind: cache, behind: {call: shop.view}}", ".on.open=[{call: near.get}]",
                                ".requests=[{call: NAME.open}]", ".users=10"],
@@ -245,7 +251,10 @@ CIRCUMSTANCES = {
     r"^controller\.above": [*SCALED, "components.NAME={keep: null, above: 50%, add: 1, from: 2, resumes: true}"],
     r"^controller\.change": [*SCALED, "components.rear={kind: service, on: {page: [{work: 3ms}]}}"],
     r"^push_service\.users": [".connected=300"],
-    r"^push_service\.on_connect": [*FEW_DEVICES, SERVER_DIES],
+    r"^push_service\.(on_connect|handshake)": [*FEW_DEVICES, SERVER_DIES],
+    r"^push_service\.max_age": FEW_DEVICES,
+    r"^push_service\.send_buffer": STALLED,
+    r"^push_service\.when_full": [*STALLED, ".send_buffer=1kB"],
     r"^checker\.via": ["components={stale: null, posts: {kind: lists}, graph: {kind: graph, users: 20, followers: 3}}",
                        "components.writers.calls=posts.add", "components.NAME={promise: items, writes: [writers.add]}",
                        "components.readers.requests=[{call: posts.newest, as: direct}]"],

@@ -65,6 +65,10 @@ BY_KEY = {
     r"^documents\.size$": ["10kB"],
     r"^documents\.edit$": ["1kB"],
     r"^ledger\.at_least$": ["-1000"],
+    r"^push_service\.handshake$": ["[{wait: 100ms}]"],
+    r"^push_service\.max_age$": ["2s"],
+    r"^push_service\.send_buffer$": ["1kB"],
+    r"^balancer\.quiet_timeout$": ["2s"],
     r"^push_service\.users$": ["1k"],
     r"^directory\.load_max$": ["100%"],
     r"^frontier\.of$": ["web"],
@@ -102,7 +106,7 @@ def keys_of(definitions, kind):
     """The path and the values of each key. A key has no values if neither of the tables has any."""
     def visit(path, schema):
         values, below = candidates(definitions, schema)
-        if path == "on":  # steps are not keys of a kind
+        if path in ("on", "handshake"):  # steps are not keys of a kind
             below = {}
         own = next((own for pattern, own in BY_KEY.items() if re.search(pattern, f"{kind}.{path}")), [])
         default = json.dumps(schema.get("default")).strip('"')

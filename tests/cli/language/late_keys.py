@@ -33,7 +33,8 @@ PHASES = {
     "write_back": "cache.behind.write_back",
     "rare_request": "clients.think_time clients.arrivals.every,each_user",
     "timer": """connections.max_age,idle_timeout balancer.idle_timeout service.idle_timeout service.on_demand.idle
-        check.every service.liveness.every push_service.idle_after key_value.compare_every sql.backup.every
+        check.every service.liveness.every push_service.idle_after,max_age balancer.quiet_timeout
+        key_value.compare_every sql.backup.every
         cache.missing_ttl queue.consumers.retry_delay queue.consumers.group.commit_every
         object_store.copy_takes station.up checker.stale_for,lasts,per,limit feeds.active_for frequencies.per
         frontier.delay,timeout,revisit_after idempotency_keys.lease,retention journal.grace merger.hold

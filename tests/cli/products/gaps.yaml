@@ -39,6 +39,7 @@ cases:
     timeline: [{at: 2s, do: it.reshard, with: {shards: 4}}, {at: 3s, kill: "it.shard[0].primary"}]
   two_regions: {regions: {east: {}, west: {}}, it: {regions: [east, west]}}
   web_dies: {web: {replicas: 10}, timeline: [{at: 2s, kill: "web[0]"}]}
+  hashed_web_dies: {it: {balance: source, option redispatch: true}, timeline: [{at: 2s, kill: "web[0]"}]}
   retried: {it: {retry: {}}, timeline: [{at: 2s, kill: "web[0]"}]}
   pod_dies: {duration: 50s, timeline: [{at: 2s, kill: "web[0]"}]}
   web_hangs: {timeline: [{at: 2s, pause: "web[0]"}]}
@@ -95,7 +96,7 @@ gaps:
           timeout of the route: long_attempt}
   etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
   haproxy: {A backup: small_backup, draws one server: at_random,
-            redispatch: web_dies, global maxconn: few_requests}
+            redispatch: hashed_web_dies, global maxconn: few_requests}
   kafka:
     4 partitions: web_is_slow
     silent consumer: worker_hangs

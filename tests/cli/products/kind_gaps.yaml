@@ -35,8 +35,9 @@ cases:
   push:
     rate > 100k/s: {of: push, users: {arrivals: {constant: 110k/s}}, run: {duration: 200ms}}
     connections > 1M: {of: push, it: {replicas: 1, users: 1.1M, connected: 1.1M}}
-    slow_device: {of: push, users: {users: 1, bytes: 10kB, bandwidth: 1Mbps, calls: web.tell},
-                  web: {on: {tell: [{for_each: 5, steps: [{call: it.push, bytes: 10kB}]}]}}}
+    slow_device and without send_buffer:
+      {of: push, users: {users: 1, bytes: 10kB, bandwidth: 1Mbps, calls: web.tell},
+       web: {on: {tell: [{for_each: 5, steps: [{call: it.push, bytes: 10kB}]}]}}}
     callee_hung: {of: push, phones: {kind: service, on: {show: [{work: 1ms}]}}, it: {deliver: phones.show},
                   timeline: [{at: 2s, pause: phones}]}
     hung and without through: {of: push, timeline: [{at: 2s, pause: "it[0]"}]}

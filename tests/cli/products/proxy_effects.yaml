@@ -89,6 +89,19 @@ one_user:  # A hash gives one server all the work.
     - [nginx, {random: two least_conn}, 0.03..0.045]
     - [haproxy, {balance: url_param id}, 0.09..0.11]
     - [envoy, {lb_policy: RING_HASH}, 0.09..0.11]
+quiet_sockets:  # Without heartbeats, a limit of 5 s closes all ten connections, and their devices stay away.
+  system:
+    users: {calls: web.page}
+    it: {to: [sockets.connect]}
+    sockets: {kind: push_service, users: 10, connected: 10, through: it.connect, deliver: users.deliver,
+              reconnect_after: 1h, client: {check: {every: 1h}}}
+  expect: connections(sockets, after 10s) > 0
+  rows:
+    - [haproxy, {timeout tunnel: 5s}, 0]
+    - [haproxy, {timeout client: 5s}, 0]
+    - [haproxy, {timeout client: 5s, timeout tunnel: 1d}, 10]
+    - [envoy, {stream_idle_timeout: 5s}, 0]
+    - [envoy, {stream_idle_timeout: 0s}, 10]
 no_cache:
   system: {users: {users: 1}}
   expect: arrival_rate(web, 5s..15s) > 1/s

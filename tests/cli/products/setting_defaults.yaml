@@ -35,6 +35,7 @@ envoy:
   max_retries: 3
   RouteAction.timeout: 15s
   per_try_timeout: 0s
+  stream_idle_timeout: 300s
   Cluster.connect_timeout: 5s
   base_ejection_time: 30s
   outlier_detection: unset
@@ -55,6 +56,8 @@ haproxy:
   global.maxconn: unset
   timeout queue: unset
   timeout server: unset
+  timeout tunnel: unset
+  timeout client: unset
   timeout check: unset
   timeout connect: unset
   retries: 3

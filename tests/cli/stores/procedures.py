@@ -3,46 +3,13 @@
 Each expected value follows from the arithmetic beside it.
 """
 
-import json
-import pathlib
 import sys
 
-from store_cases import decided, run
-
-
-def system(components, timeline, seconds, expect, **more):
-    return {"napkin": 1, "name": "A procedure", "components": components, "timeline": timeline,
-            "run": {"duration": f"{seconds}s"}, "expect": expect, **more}
-
-
-def users(rate, calls, **more):
-    return {"kind": "clients", "arrivals": {"constant": f"{rate}/s"}, "calls": calls, **more}
-
-
-def keys(count):
-    return {"uniform": {"low": 0, "high": count - 1}}
+from store_cases import answer, check_cases, decided, keys, near, system, users, values, verdicts
 
 
 def sized(name, size):
     return {"data": {name: {"size": size}}}
-
-
-def answer(napkin, file, command="run -j1 -q"):
-    result = run(napkin, file, command)
-    assert not isinstance(result, str), f"{result}\n{json.dumps(file)}"
-    return result
-
-
-def values(result):
-    return [one["value"] for one in result["expectations"]]
-
-
-def verdicts(result):
-    return [one["verdict"] for one in result["expectations"]]
-
-
-def near(value, right, margin):
-    assert value is not None and abs(value - right) <= margin, f"{value}, not {right} +- {margin}"
 
 
 def map_of_regions_keeps_the_standby(napkin):
@@ -447,18 +414,5 @@ CASES = (map_of_regions_keeps_the_standby, plan_knows_a_rollback, copy_shares_it
          forecast_follows_a_changed_throttle, replica_costs_the_same_with_a_map_of_regions)
 
 
-def main(napkin, *names):
-    cases = {case.__name__: case for case in CASES}
-    mistakes = 0
-    for name in names or cases:
-        try:
-            cases[name](str(pathlib.Path(napkin).resolve()))
-        except AssertionError as mistake:
-            print(f"{name}: {mistake!r}")
-            mistakes += 1
-    print(f"{len(names or cases)} cases, {mistakes} mistakes")
-    return 1 if mistakes else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    sys.exit(check_cases(CASES, *sys.argv[1:]))

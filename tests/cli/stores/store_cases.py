@@ -1,4 +1,7 @@
-"""The stores that the tests of planned changes use, their operations, and the bytes that these must copy."""
+"""The stores that the tests of planned changes use, their operations, and the bytes that these must copy.
+
+The helpers at the end serve all tests that compare small systems with arithmetic.
+"""
 
 import copy
 import json
@@ -70,3 +73,48 @@ def run(napkin, file, command="run -j1 -q"):
 
 def decided(result, what):
     return {one["instance"] for one in result["decisions"] if one["type"] == what}
+
+
+def system(components, timeline, seconds, expect, **more):
+    return {"napkin": 1, "name": "A procedure", "components": components, "timeline": timeline,
+            "run": {"duration": f"{seconds}s"}, "expect": expect, **more}
+
+
+def users(rate, calls, **more):
+    return {"kind": "clients", "arrivals": {"constant": f"{rate}/s"}, "calls": calls, **more}
+
+
+def keys(count):
+    return {"uniform": {"low": 0, "high": count - 1}}
+
+
+def answer(napkin, file, command="run -j1 -q"):
+    result = run(napkin, file, command)
+    assert not isinstance(result, str), f"{result}\n{json.dumps(file)}"
+    return result
+
+
+def values(result):
+    return [one["value"] for one in result["expectations"]]
+
+
+def verdicts(result):
+    return [one["verdict"] for one in result["expectations"]]
+
+
+def near(value, right, margin):
+    assert value is not None and abs(value - right) <= margin, f"{value}, not {right} +- {margin}"
+
+
+def check_cases(functions, napkin, *names):
+    """Runs the named cases, or all. Returns the exit status."""
+    cases = {case.__name__: case for case in functions}
+    mistakes = 0
+    for name in names or cases:
+        try:
+            cases[name](str(pathlib.Path(napkin).resolve()))
+        except AssertionError as mistake:
+            print(f"{name}: {mistake!r}")
+            mistakes += 1
+    print(f"{len(names or cases)} cases, {mistakes} mistakes")
+    return 1 if mistakes else 0
