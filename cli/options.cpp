@@ -160,7 +160,9 @@ CLI::Option* add_value(CLI::App& app, const Option& option, std::vector<std::str
   if (!option.rules.prefix.empty()) {
     const auto add = [values, prefix = option.rules.prefix](const std::vector<std::string>& texts) {
       for (const std::string& text : texts) {
-        add_once(*values, prefix + text);
+        if (std::ranges::count(*values, prefix + text) < std::ranges::count(texts, text)) {
+          values->push_back(prefix + text);  // as often as it is typed, which matters for --kill
+        }
       }
     };
     return app.add_option_function<std::vector<std::string>>(option.names, add, option.help)

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "sim/base/ranges.h"
+#include "sim/component/cache_profile.h"
 #include "sim/model/component_model.h"
 #include "sim/model/popularity.h"
 
@@ -176,6 +177,46 @@ double concentrated_share(const Traffic& traffic,
   return surplus / operation.requests;
 }
 
+/// The card of the cache server that has the object with the most bytes a second.
+std::vector<ResourceForecast> busiest_card(const Traffic& traffic,
+                                           const KeyFlows& flows,
+                                           const ForecastLoad& all) {
+  const Traffic::Cache* const cache = traffic.find_cache(*all.part, "");
+  const Profile::Limit* const card =
+      find_in(all.part->plan.profile.limits, Profile::Use::kBytes, &Profile::Limit::use);
+  if (cache == nullptr || !cache->contents || card == nullptr || cache->reads <= 0) {
+    return {};
+  }
+  const SettledCache& contents = *cache->contents;
+  const KeyMix& keys = flows.keys(traffic.operations_of(*all.part).front());
+  double hottest = 0;  // bytes for each read of any key
+  for (std::size_t band = 0; band < contents.bands.size(); ++band) {
+    const SettledCache::Band& own = contents.bands[band];
+    double bytes = 0;
+    for (std::size_t way = 0; way < own.size_shares.size(); ++way) {
+      bytes += own.size_shares[way] * contents.sizes[way].mean();
+    }
+    hottest = std::max(hottest, bytes * (1 - cache->fetches[band]) * keys.shares[band] / own.keys);
+  }
+  const auto instances = static_cast<double>(all.instances);
+  const double mean = (1 - cache->fetch_share) * cache->object_bytes / instances;
+  const double bytes =
+      mean + hottest * (1 / std::min(cache->profile->copies, instances) - 1 / instances);
+  const double load = cache->reads * bytes * card->each / 1e9 / card->size;
+  if (constexpr double kWorthALine = 0.01; bytes <= kClearlyBusier * mean || load < kWorthALine) {
+    return {};
+  }
+  const double requests = cache->reads / instances;
+  return {{"the busiest of " + all.name() + "." + card->name,
+           load,
+           requests,
+           1e9 * load / requests,
+           card->size,
+           all.part,
+           card->name,
+           all.bound | Leeway{true, true}}};
+}
+
 }  // namespace
 
 std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
@@ -187,6 +228,7 @@ std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
   if (instances < 2 || all.in_order || all.requests_per_second >= Traffic::kEndless) {
     return busier;
   }
+  busier = joined(std::move(busier), busiest_card(traffic, flows, all));
   const auto group = static_cast<std::size_t>(all.servers - all.part->plan.profile.servers.data());
   double seconds = all.work_seconds_per_second / instances;
   for (const Traffic::Operation& operation : traffic.operations_of(*all.part)) {

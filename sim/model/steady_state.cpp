@@ -171,11 +171,12 @@ const FleetSize* Traffic::given_size(const ScenarioPlan::Part& part) const {
 
 Traffic Traffic::scaled(double times) const {
   Traffic other = *this;
-  for (Source& source : other.sources_) {
-    source.per_second *= times;
-  }
   for (Operation& operation : other.operations_) {
-    operation.from_sources *= times;
+    operation.from_sources = 0;
+  }
+  for (Source& source : other.sources_) {  // checks and handshakes do not follow the users' load
+    source.per_second *= source.part->plan.profile.load ? times : 1;
+    other.operations_[source.callee].from_sources += source.per_second;
   }
   other.settle();
   return other;

@@ -123,6 +123,7 @@ inline bool Packet::stopped_at(Host& host) {
 
 void Packet::get_blocked(Host& host) {
   ++host.region().messages().blocked;
+  host.count_missed();
   get_lost(host.region(), true);
 }
 

@@ -71,6 +71,14 @@ void count_transfer(Host& from, const Host* to, bool is_same_region, std::uint32
   }
 }
 
+/// A host of another region is not visible here.
+void count_missed(Host& from, Host* to) {
+  from.count_missed();
+  if (to != nullptr && &to->region() == &from.region()) {
+    to->count_missed();
+  }
+}
+
 /// When a message that reaches the link of a user at `reached` is on the device. The queues of
 /// another region are not visible here.
 Time arrival_at_device(
@@ -206,11 +214,13 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   const std::uint64_t blocks = line != nullptr ? line->blocks : from.blocks_from & to->blocks_to;
   if (blocks != 0 && &from != to) {  // a host on both sides still reaches itself
     ++here.messages().blocked;
+    count_missed(from, to);
     get_lost(here, true);
     return;
   }
   if (link.loss > 0 && random.chance(link.loss)) {
     ++here.messages().lost;
+    count_missed(from, to);
     get_lost(here, false);
     return;
   }

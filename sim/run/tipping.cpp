@@ -68,6 +68,9 @@ void note_tipping(const ScenarioPlan& plan,
   }
   Replications::Options runs = options;
   runs.warm_up = result.warm_up;
+  if (options.go_on) {  // the progress stays at the end of the run that the user has asked for
+    runs.go_on = [&](std::uint32_t number, Time) { return options.go_on(number, result.duration); };
+  }
   std::uint64_t events = 0;
   for (std::uint64_t count = 1; count <= kSeedsMax && events + result.events <= kEventsMax;
        ++count) {

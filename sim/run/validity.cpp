@@ -184,11 +184,11 @@ void note_uncalled(const Expectation& objective,
   }
 }
 
-/// A harmless fault proves nothing if its target is not part of the system's calls.
+/// A fault that only health checks have met proves nothing either.
 void note_unconnected_targets(const ScenarioPlan& plan, RunResult& result) {
   std::set<std::string> targets;
   for (const TimelineEvent& event : result.timeline) {
-    if (event.is_fault() && event.components.size() == 1) {
+    if (event.is_fault() && event.components.size() == 1 && event.idle_because.empty()) {
       targets.insert(*event.components.begin());
     }
   }

@@ -20,12 +20,8 @@ EventWatch watch_count(const RunningSystem::Hosts& hosts,
   return EventWatch::of(sum, std::move(reason));
 }
 
-/// A message that the network loses is in no count of a host.
 EventWatch watch_messages(const RunningSystem::Hosts& hosts, const std::string& name) {
-  const auto count = [](const Host& host) {
-    return host.traffic() + static_cast<std::uint64_t>(host.region().messages().lost);
-  };
-  return watch_count(hosts, count, "no message went to or from " + name + " in that time");
+  return watch_count(hosts, &Host::traffic, "no message went to or from " + name + " in that time");
 }
 
 EventWatch watch_clocks(const RunningSystem::Hosts& hosts, const std::string& name) {

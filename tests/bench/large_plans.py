@@ -4,6 +4,7 @@ A NAME is a question (ads-max), a system (ads), or a kind of question (max). Eve
 machine. A search may exceed its goal only with outages, bursts and runs above 90% busy. It is then marked as late,
 and its first simulated answer must still be in time, unless that is an outage of a system that has no slice.
 The percentage after a load is its distance from the planted limit.
+The NAME theory prints the arithmetic behind the limits on latency instead.
 """
 
 import dataclasses
@@ -99,9 +100,11 @@ def judge(napkin: pathlib.Path, name: str) -> bool:
 def main() -> bool:
     napkin = pathlib.Path(sys.argv[1]).resolve()
     words = sys.argv[2:]
+    if words == ["theory"]:
+        return subprocess.run([sys.executable, HERE / "large_plans/latency_limits.py"], check=False).returncode == 0
     names = [name for name in QUESTIONS if not words or any(f"-{word}-" in f"-{name}-" for word in words)]
     if not names:
-        sys.exit(f"The names are: {', '.join(QUESTIONS)}")
+        sys.exit(f"The names are: theory, {', '.join(QUESTIONS)}")
     print(f"{'':24}{'first run':>12}{'confirmed':>13}{'goal':>12}{'status':>7}")
     verdicts = [judge(napkin, name) for name in names]
     return all(verdicts)

@@ -48,7 +48,7 @@ ConnectionKeys pool_of_client(ConnectionKeys keys, const Component& callee) {
 }
 
 /// The host of users stands for many devices, which share no range.
-std::unique_ptr<IdRanges> id_ranges_of(const Host& host, const Component& callee) {
+std::unique_ptr<IdRanges> id_ranges_of(Host& host, const Component& callee) {
   const auto* const servers = dynamic_cast<const structures::StructureServers*>(&callee);
   return servers != nullptr && servers->id_range().ids > 1 && host.options().in_data_centre
              ? std::make_unique<IdRanges>(host, servers->id_range())
@@ -179,10 +179,30 @@ Task<bool> Caller::wait_to_send(const Request& request, Time end, Lease& connect
   co_return true;
 }
 
-Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
-  if (const std::optional<std::uint64_t> id = ids_ ? ids_->take() : std::nullopt) [[unlikely]] {
-    co_return Reply{.value = *id};
+Task<Reply> Caller::call_for_id(Request request, Duration timeout) {
+  const Time since = host_.kernel().now();
+  const Time until = end_of_attempt(request, timeout);
+  std::optional<std::uint64_t> id = ids_->take();
+  while (!id && ids_->is_fetching() && host_.kernel().now() < until) {
+    co_await ids_->wait(until);
+    id = ids_->take();
   }
+  if (host_.kernel().now() > since) {
+    host_.note_wait(request.trace, *target_.component, since);
+  }
+  if (id || ids_->is_fetching()) {
+    co_return id ? Reply{.value = *id}
+                 : host_.failure_of(*target_.component, Status::kTimeout, request.trace);
+  }
+  const IdRanges::Fetch fetch(*ids_);
+  Reply reply = co_await send(std::move(request), timeout, nullptr);
+  if (reply.ok()) {
+    ids_->begin_range(reply.value);
+  }
+  co_return reply;
+}
+
+Task<Reply> Caller::send(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
   CountedCall counted = count(request);
   if (request.bytes > client_.keys->bytes_max.value_or(request.bytes)) [[unlikely]] {
@@ -225,9 +245,6 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
       Call call = attempt_directly(request, timeout, tried);
       reply = co_await call;
       tried = call.server();
-    }
-    if (ids_ && reply.ok()) [[unlikely]] {
-      ids_->add(reply.value);
     }
     if (is_final(reply.status)) {
       co_return counted.end(reply, tried);

@@ -3,6 +3,7 @@
 #include <cstdint>  // int64_t, uint64_t
 #include <memory>
 #include <optional>  // optional
+#include <utility>
 
 #include "models/common/calls/call_guards.h"
 #include "models/common/calls/call_keys.h"
@@ -33,7 +34,10 @@ class alignas(64) Caller {
   /// With `last`, the first attempt avoids that instance, and it becomes that of the last attempt.
   [[nodiscard]] Task<Reply> call(Request request,
                                  Duration timeout,
-                                 const Endpoint** last = nullptr);
+                                 const Endpoint** last = nullptr) {
+    return ids_ ? call_for_id(std::move(request), timeout)
+                : send(std::move(request), timeout, last);
+  }
 
   /// True if there is no policy besides the timeout. Then `attempt` does the same as `call` without
   /// a coroutine.
@@ -86,6 +90,8 @@ class alignas(64) Caller {
     return client_.keys->within ? add_saturating(began, *client_.keys->within) : kTimeMax;
   }
 
+  [[nodiscard]] Task<Reply> send(Request request, Duration timeout, const Endpoint** last);
+  [[nodiscard]] Task<Reply> call_for_id(Request request, Duration timeout);
   [[nodiscard]] Request prepare(const Request& request) const;
   // A fault may keep a million calls waiting. Without noinline, the compiler puts the frames and
   // the temporaries of these functions into the frame of each call.

@@ -1,6 +1,7 @@
 #include "models/common/client/probe.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "sim/net/call.h"
@@ -18,7 +19,9 @@ Task<void> begin_checks(Probe& probe, Probe::Report report) {
 }  // namespace
 
 Task<bool> LivenessPort::answers(Host& from, Duration timeout) {
-  Call call(from, *this, {}, add_saturating(from.kernel().now(), timeout));
+  // The heartbeat of many devices must not wait behind the messages of one of them.
+  constexpr std::uint64_t kNoUser = UINT64_MAX;
+  Call call(from, *this, {.user = kNoUser}, add_saturating(from.kernel().now(), timeout));
   call.blame_no_one();
   const Reply reply = co_await call;
   co_return reply.ok();

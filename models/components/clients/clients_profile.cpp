@@ -50,6 +50,24 @@ std::vector<SettingInfo> settings_of(const Clients::Options& options) {
   return settings;
 }
 
+std::optional<LoadShape> load_of(const Clients::Options& options) {
+  if (options.population) {
+    const auto users = static_cast<double>(*options.population);
+    return LoadShape{.is_closed = true,
+                     .scale_key = "population",
+                     .scale = make_quantity(QuantityKind::kCount, users)};
+  }
+  if (!options.arrivals) {
+    return std::nullopt;
+  }
+  LoadShape load = shape_of(*options.arrivals);
+  for (const RequestKeys& request : options.requests) {
+    load.mix.push_back(
+        {request.name(), "requests[" + std::to_string(load.mix.size()) + "].share", request.share});
+  }
+  return load;
+}
+
 }  // namespace
 
 Profile Clients::profile(const Options& options) {
@@ -108,20 +126,7 @@ Profile Clients::profile(const Options& options) {
     profile.measured.push_back(operation.name);
   }
   profile.settings = settings_of(options);
-  if (options.population) {
-    const auto users = static_cast<double>(*options.population);
-    profile.load = {.is_closed = true,
-                    .scale_key = "population",
-                    .scale = make_quantity(QuantityKind::kCount, users)};
-  } else if (options.arrivals) {
-    profile.load = shape_of(*options.arrivals);
-    for (const RequestKeys& request : options.requests) {
-      profile.load->mix.push_back(
-          {request.name(),
-           "requests[" + std::to_string(profile.load->mix.size()) + "].share",
-           request.share});
-    }
-  }
+  profile.load = load_of(options);
   return profile;
 }
 

@@ -1,5 +1,4 @@
 // What a push server does with a device that reads too slowly.
-#include <algorithm>
 #include <cmath>
 #include <utility>
 
@@ -8,13 +7,21 @@
 
 namespace napkin::components {
 
-/// A blocked message takes its place in the buffer at once, so that later ones stay behind it.
-Task<Status> PushService::Server::wait_for_room(const Request& message) {
+void PushService::make_buffers() {
+  const std::optional<LinkOptions>& access = users_.front()->hosts().front()->options().access;
+  buffers_.emplace(
+      kernel(),
+      SendBuffers::Options{.size = options_.send_buffer,
+                           .bandwidth_bps = access ? access->bandwidth_bps : 0,
+                           .send = [this](const Request& one) { send_buffered(one); },
+                           .lose = [this](const Request& one) { lose_buffered(one); }});
+}
+
+Task<Status> PushService::Server::write(const Request& message) {
   static constexpr Holdup kByBuffer{Holdup::Kind::kResource, "send_buffer"};
   SendBuffers& buffers = *service_.buffers_;
-  const Time since = host().kernel().now();
-  Time room = buffers.room_at(message, since);
-  if (room > since) {
+  if (!buffers.has_room(message)) {
+    const Time since = host().kernel().now();
     host().mark(message.trace, kByBuffer);
     const WhenFull rule = service_.options_.when_full.value_or(WhenFull::kClose);
     if (rule == WhenFull::kDrop) {
@@ -23,34 +30,33 @@ Task<Status> PushService::Server::wait_for_room(const Request& message) {
     if (rule == WhenFull::kClose) {
       service_.close(message.user);
       service_.note_undelivered();
+    }
+    while (holds(message.user) && !buffers.has_room(message)) {
+      co_await buffers.wait(message.user, host());
+    }
+    host().note(message.trace, kByBuffer, since);
+    if (!holds(message.user)) {
       co_return Status::kNotFound;
     }
   }
-  while (room == kTimeMax && holds(message.user)) {
-    co_await service_.devices_read_.wait(host().tasks());
-    room = buffers.room_at(message, host().kernel().now());
-  }
-  if (buffers.stall_of(message.user) == nullptr && holds(message.user)) {
-    buffers.fill(message, host().kernel().now());
-    if (room > host().kernel().now()) {
-      co_await host().sleep(room - host().kernel().now());
-    }
-  }
-  if (host().kernel().now() > since) {
-    host().note(message.trace, kByBuffer, since);
-  }
-  co_return holds(message.user) ? Status::kOk : Status::kNotFound;
+  buffers.write(message);
+  co_return Status::kOk;
 }
 
-void PushService::Server::write(const Request& message) {
-  if (SendBuffers::Stall* const stall = service_.buffers_->stall_of(message.user)) [[unlikely]] {
-    stall->bytes += message.bytes;
-    note_path(host(), "slow_device");
-    stall->held.push_back(message);
-    stall->held.back().trace = {};
+void PushService::send_buffered(const Request& message) {
+  const std::optional<std::uint32_t> entry = connections_.server_of(message.user);
+  if (entry && (*entry & kBroken) == 0 && servers_[*entry]->host().up()) {
+    servers_[*entry]->send(deliver_, message);
   } else {
-    send(service_.deliver_, message);
+    lose_buffered(message);
   }
+}
+
+void PushService::lose_buffered(const Request& message) {
+  note_undelivered();
+  count_lost(
+      region(),
+      {deliver_.operation, message.user, message.intended, Status::kUnavailable, true, true});
 }
 
 std::optional<double> PushService::set(std::string_view key, double value) {
@@ -60,53 +66,26 @@ std::optional<double> PushService::set(std::string_view key, double value) {
   if (value > static_cast<double>(options_.connected)) {
     return std::nullopt;
   }
-  const std::uint64_t wanted = static_cast<std::uint64_t>(std::llround(value));
+  const auto wanted = static_cast<std::uint64_t>(std::llround(value));
   const std::uint64_t before = std::exchange(stalled_, wanted);
   for (std::uint64_t index = before; index < wanted; ++index) {
     buffers_->stall(homes_->connected_user(index));
+    note_path(*hosts().front(), "slow_device");
   }
   for (std::uint64_t index = wanted; index < before; ++index) {
-    end_stall(homes_->connected_user(index));
+    if (const std::uint64_t user = homes_->connected_user(index); buffers_->end_stall(user)) {
+      send_back({user});
+    }
   }
-  devices_read_.notify();
   return static_cast<double>(before);
 }
 
-void PushService::end_stall(std::uint64_t user) {
-  const SendBuffers::Stall stall = buffers_->end_stall(user);
-  if (stall.is_disconnected) {
-    send_back({user});
+void PushService::report_slow_processes(SlowProcesses& processes) const {
+  if (const std::optional<Time> full = buffers_->full_at()) {
+    processes.add({.type = PhaseType::kTimer,
+                   .next_phase = *full,
+                   .detail = "the limit of " + name() + ".send_buffer"});
   }
-  const std::optional<std::uint32_t> entry = connections_.server_of(user);
-  for (const Request& message : stall.held) {
-    if (entry && (*entry & kBroken) == 0 && servers_[*entry]->host().up()) {
-      buffers_->fill(message, kernel().now());
-      servers_[*entry]->write(message);
-    } else {
-      lose_held(message);
-    }
-  }
-}
-
-bool PushService::waits_for_stall(std::uint64_t user) {
-  SendBuffers::Stall* const stall = buffers_->stall_of(user);
-  if (stall == nullptr) {
-    return false;
-  }
-  stall->is_disconnected = true;
-  stall->bytes = 0;
-  for (const Request& message : std::exchange(stall->held, {})) {
-    lose_held(message);
-  }
-  devices_read_.notify();
-  return true;
-}
-
-void PushService::lose_held(const Request& message) {
-  note_undelivered();
-  count_lost(
-      region(),
-      {deliver_.operation, message.user, message.intended, Status::kUnavailable, true, true});
 }
 
 }  // namespace napkin::components

@@ -154,8 +154,8 @@ void PushService::note_quiet_connections(Notices& notices) const {
 /// After a fault, many connections have the same age, and end together once more.
 void PushService::limit_jump(JumpLimit& limit) const {
   limit_jump_of_steps(name(), handshake_, {}, limit);
-  if (stalled_ > 0) {
-    limit.refuse("devices of " + name() + " are stalled");
+  if (stalled_ > 0 || buffers_->full_at()) {
+    limit.refuse("the send buffers of " + name() + " fill");
   }
   if (has_lost_many_ && (options_.max_age || is_closed_by_proxy_)) {
     limit.refuse("many connections of " + name() + " have the same age");

@@ -67,10 +67,9 @@ Task<Reply> PushService::Server::push(const Request& request, Time awaited_until
     co_return Reply::failed(Status::kNotFound);
   }
   if (service_.buffers_->are_in_use()) [[unlikely]] {
-    if (const Status status = co_await wait_for_room(request); status != Status::kOk) {
+    if (const Status status = co_await write(request); status != Status::kOk) {
       co_return Reply::failed(status);
     }
-    write(request);
   } else {
     send(service_.deliver_, request);
   }
@@ -118,7 +117,6 @@ Task<Reply> PushService::Server::accept(const Request& request, Packet& packet) 
   }
   ++connections;
   service_.returning_.erase(request.user);
-  service_.buffers_->clear(request.user);
   if (service_.ages_) {
     service_.ages_->open(request.user);
   }

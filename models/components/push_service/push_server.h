@@ -30,8 +30,7 @@ class PushService::Server final : public KeyedServer, private HostListener {
             Duration unnoticed = {},
             Duration least = {});
 
-  /// Sends a message to a device, or keeps it while that is stalled.
-  void write(const Request& message);
+  void send(const CallTarget& target, Request message);
 
   /// Closes its connections evenly over this time.
   void drain(Duration time);
@@ -46,14 +45,12 @@ class PushService::Server final : public KeyedServer, private HostListener {
   Task<Reply> relay(Request request, PushService& home, Time awaited_until);
   Task<Reply> accept(const Request& request, Packet& packet);
   Task<Reply> disconnect(const Request& request);
-  /// Applies `when_full`. The result is kOk if the message may be written.
-  Task<Status> wait_for_room(const Request& message);
+  /// Puts it into the send buffer, and applies `when_full`.
+  Task<Status> write(const Request& message);
 
   [[nodiscard]] bool holds(std::uint64_t user) const {
     return service_.connections_.server_of(user) == number_;
   }
-
-  void send(const CallTarget& target, Request message);
 
   Task<void> end_poll(std::uint64_t user);
   Task<void> close_in_steps(Duration time);

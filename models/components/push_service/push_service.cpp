@@ -138,9 +138,7 @@ void PushService::connect(const Directory& directory) {
   const Population* const population = deliver_.component->population();
   users_ = population == nullptr ? std::vector{deliver_.component}
                                  : directory.seen_from({}).find_all(population->name);
-  const std::vector<Host*>& devices = users_.front()->hosts();
-  const std::optional<LinkOptions>& access = devices.front()->options().access;
-  buffers_.emplace(options_.send_buffer, access ? access->bandwidth_bps : 0);
+  make_buffers();
   find_idle_limit(directory);
   directory_.emplace(directory);
   for (const auto& server : servers_) {
@@ -197,7 +195,7 @@ void PushService::send_back(const std::vector<std::uint64_t>& users,
   std::vector<std::vector<UserReturns::Return>> by_place(devices_.size());
   has_lost_many_ = has_lost_many_ || users.size() > 1;
   for (const std::uint64_t user : users) {
-    if (stalled_ > 0 && waits_for_stall(user)) {
+    if (buffers_->close(user)) {
       continue;
     }
     const Duration noticed =

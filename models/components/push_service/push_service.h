@@ -21,7 +21,6 @@
 #include "sim/component/directory.h"
 #include "sim/kernel/timer.h"
 #include "sim/random/law.h"
-#include "sim/station/signal.h"
 
 namespace napkin::components {
 
@@ -94,6 +93,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
   void report_notices(Notices& notices) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
 
   void limit_jump(JumpLimit& limit) const override;
   std::optional<double> set(std::string_view key, double value) override;
@@ -167,11 +167,10 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   void reconnect(std::uint64_t user, std::uint32_t server);
   void note_quiet_connections(Notices& notices) const;
 
-  // Stalled devices, see push_buffers.cpp.
-  void end_stall(std::uint64_t user);
-  /// The user has lost the connection. True if the device connects again only after its stall.
-  [[nodiscard]] bool waits_for_stall(std::uint64_t user);
-  void lose_held(const Request& message);
+  // Slow devices, see push_buffers.cpp.
+  void make_buffers();
+  void send_buffered(const Request& message);
+  void lose_buffered(const Request& message);
 
   Options options_;
   OnKeys steps_;
@@ -186,7 +185,6 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   std::optional<CallTarget> through_;
   ConnectionMap connections_{0, 0};
   Passages passages_;
-  Signal devices_read_;  // or have lost their connection
   std::vector<std::unique_ptr<Server>> servers_;
   std::optional<Duration> idle_limit_;
   bool is_closed_by_proxy_ = false;  // and not by `idle_after`, so the device connects again

@@ -29,7 +29,16 @@ struct Degrade final : TimelineVerb {
   [[nodiscard]] Effect degrade_line(RunningSystem& system, Region& from, Region& to) const;
   [[nodiscard]] LinkOptions over(LinkOptions line) const;
   [[nodiscard]] CardFaults card_faults() const;
+
+  [[nodiscard]] bool is_empty() const {
+    return !latency && !bandwidth &&
+           loss.value_or(0) + duplicate.value_or(0) + reorder.value_or(0) == 0;
+  }
 };
+
+EventWatch watch_empty() {
+  return EventWatch::known(true, "its share is 0%; write loss: 2%, for example");
+}
 
 /// The original line from one region to another, and its active changes.
 struct DegradedLine {
@@ -77,7 +86,9 @@ Effects Degrade::effects(RunningSystem& system, const OccurrenceKeys& when) cons
         targets[0],
         [faults](Host& host) { host.add_card_faults(*faults); },
         [faults](Host& host) { host.remove_card_faults(*faults); },
-        [this](const RunningSystem::Hosts& found) { return watch_messages(found, target()); });
+        [this](const RunningSystem::Hosts& found) {
+          return is_empty() ? watch_empty() : watch_messages(found, target());
+        });
   }
   Region& one = *system.regions_of(targets[0]).front();
   Region& other = *system.regions_of(targets[1]).front();
@@ -108,11 +119,13 @@ Effect Degrade::degrade_line(RunningSystem& system, Region& from, Region& to) co
     degraded.changes.erase(std::ranges::find(degraded.changes, this));
     apply_all();
   };
-  const auto watch = [&line, &from] {
+  const auto watch = [this, &line, &from] {
     const auto count = [&line, &from] {
       return line.transmitter.bytes() + static_cast<std::uint64_t>(from.messages().lost);
     };
-    return EventWatch::of(count, "no message used this line in that time");
+    return is_empty() && line.options.is_faultless()
+               ? watch_empty()
+               : EventWatch::of(count, "no message used this line in that time");
   };
   return {.region = &from, .start = start, .end = end, .watch = watch};
 }

@@ -15,7 +15,12 @@ struct DriftClock final : HostVerb {
   }
 
   [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
-    return watch_clocks(found, target());
+    const auto is_exact = [](const Host* host) {
+      return host->local_time() == host->kernel().now();
+    };
+    return *drift_ppm == 0 ? EventWatch::known(std::ranges::all_of(found, is_exact),
+                                               "the drift is 0; write drift_ppm: 200")
+                           : watch_clocks(found, target());
   }
 };
 

@@ -27,6 +27,7 @@ struct Isolate final : TimelineVerb {
         return !system.is_region(hosts) && names_place(hosts, *region, place);
       };
       effects.push_back(mark_hosts(*region, {.from = out, .to = in}, isolated, stops));
+      effects.back().watch = [this, isolated] { return watch_messages(isolated(), target()); };
     }
     for (const auto& region : system.regions()) {
       const auto others = [this, &system, home = region.get()] {
@@ -40,6 +41,7 @@ struct Isolate final : TimelineVerb {
         return found;
       };
       Effect& effect = effects.emplace_back(mark_hosts(*region, {.from = in, .to = out}, others));
+      effect.watch = [] { return EventWatch::known(true, "it concerns only the isolated hosts"); };
       effect.start = [start = std::move(effect.start)](TimelineEvent&) {
         TimelineEvent unreported;  // the other hosts are not hit, and a region may have none
         start(unreported);

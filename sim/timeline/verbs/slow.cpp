@@ -14,13 +14,21 @@ struct Slow final : HostVerb {
 
   [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
     if (*speed == 1) {
-      return EventWatch::known(true, "100% is the normal speed; speed: 10% is ten times slower");
+      const auto was_slow = [](const Host* host) {
+        return host->region().decisions().has_path(host->owner(), "slowed");
+      };
+      return EventWatch::known(std::ranges::none_of(found, was_slow),
+                               "100% is the normal speed; speed: 10% is ten times slower");
+    }
+    const auto cpu_time = [](Host& host) {
+      return static_cast<std::uint64_t>(host.cores().busy().integral(host.kernel().now()));
+    };
+    if (std::ranges::none_of(found, &Host::up)) {
+      return watch_count(found, cpu_time, target() + " was down; name a host that is running");
     }
     return watch_count(
         found,
-        [](Host& host) {
-          return static_cast<std::uint64_t>(host.cores().busy().integral(host.kernel().now()));
-        },
+        cpu_time,
         target() + " used no CPU time then, and slow lengthens no wait; to delay its answers, " +
             "write slow_link: " + target() + ", by: 200ms");
   }

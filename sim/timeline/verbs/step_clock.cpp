@@ -11,7 +11,8 @@ struct StepClock final : HostVerb {
   void end(Host& host) const override { host.clock().step(-*by); }
 
   [[nodiscard]] EventWatch watch(const RunningSystem::Hosts& found) const override {
-    return watch_clocks(found, target());
+    return *by == Duration::zero() ? EventWatch::known(true, "the step is 0; write by: 2s")
+                                   : watch_clocks(found, target());
   }
 };
 

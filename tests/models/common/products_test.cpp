@@ -130,7 +130,7 @@ run: {duration: 3s}
       run(system + "timeline: [{at: 1s, pause: \"db.shard[0].primary\"}]").result.warnings(),
       testing::Contains(testing::HasSubstr("a limitation of the model of patroni")));
   EXPECT_THAT(run(system + "timeline: [{at: 1s, pause: other}]").result.warnings(),
-              testing::ElementsAre(testing::StartsWith("Nothing calls other")));
+              testing::ElementsAre(testing::StartsWith("\"pause other\" changed nothing")));
 }
 
 TEST(InertKeys, AWarningNamesTheKeyThatTakesTheEffectAway) {
