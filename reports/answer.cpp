@@ -80,7 +80,7 @@ std::string_view words_for(TimeCause cause) {
   static constexpr std::string_view kTexts[] = {"waiting for",
                                                 "work of",
                                                 "network",
-                                                "retries at",
+                                                "failed attempts at",
                                                 "timeouts of",
                                                 "delays at",
                                                 "unexplained at"};
@@ -163,7 +163,10 @@ std::string time_text(const RunResult& result) {
 /// faults with their harm.
 bool story_tells(const RunResult& result, const Cause& cause) {
   const auto is_told = [&result](const Cause& one) {
-    return one.kind == CauseKind::kFault && one.event && !one.limit && !one.decision &&
+    const Holdup::Kind met = one.stop.holdup;
+    const bool is_usual = !Holdup::is_decision(met) || met == Holdup::Kind::kEjection ||
+                          met == Holdup::Kind::kNoPrimary;
+    return one.kind == CauseKind::kFault && one.event && !one.limit && !one.decision && is_usual &&
            one.advice.empty() && one.event->components.contains(one.stop.at.component) &&
            std::ranges::any_of(result.episodes, [&](const Episode& episode) {
              return episode.began_with &&

@@ -220,13 +220,11 @@ std::string remedy_text(const RunResult& result, const Bottleneck& limit) {
                        resource_text(result, limit.address, limit.resource),
                        whole_percent(limit.level));
   }
-  const std::string advice = limit.advice.empty() ? "" : "--set " + shell_word(limit.advice);
   if (limit.cause == Bottleneck::Cause::kRetries) {
     return text + fmt::format(
                       " Retries are about {} of these requests, and first attempts alone would "
-                      "fit.{}",
-                      whole_percent(limit.repeated_share),
-                      advice.empty() ? "" : " Limit the retries: " + advice + ".");
+                      "fit.",
+                      whole_percent(limit.repeated_share));
   }
   if (limit.cause == Bottleneck::Cause::kHotKey) {
     return text + fmt::format(
@@ -246,7 +244,9 @@ std::string remedy_text(const RunResult& result, const Bottleneck& limit) {
     text += fmt::format(" Retries are about {} of these requests.",
                         whole_percent(limit.repeated_share));
   }
-  return text + (advice.empty() ? "" : fmt::format(" To bring it to about 70%: {}.", advice));
+  return limit.is_proven && !limit.advice.empty()
+             ? fmt::format("{} To bring it to about 70%: --set {}.", text, shell_word(limit.advice))
+             : text;
 }
 
 std::string senders_text(const RunResult& result, const std::string& component, Phase phase) {

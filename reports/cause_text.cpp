@@ -11,7 +11,6 @@
 #include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/base/shell_word.h"
 #include "sim/stats/cause_queries.h"
 
 namespace napkin::reports {
@@ -26,8 +25,66 @@ std::string rough_time(std::chrono::nanoseconds time) {
   return duration(two_digits(static_cast<double>(time.count())));
 }
 
+/// Empty unless a decision has stopped the request.
+std::string decision_holdup_text(const VictimStop& stop) {
+  static constexpr std::pair<Holdup::Kind, std::string_view> kClauses[] = {
+      {Holdup::Kind::kCutOver, "the cut-over of {0} held the requests"},
+      {Holdup::Kind::kMajority, "{0} had lost the majority that a leader needs"},
+      {Holdup::Kind::kNoPrimary, "{0} had no leader for these requests"},
+      {Holdup::Kind::kFewCopies, "{0} had too few copies for these requests"}};
+  const auto* const row = find_in(kClauses, stop.holdup, [](const auto& one) { return one.first; });
+  return row == nullptr ? "" : fmt::format(fmt::runtime(row->second), stop.at.component);
+}
+
+/// The timeout that has ended the victim, if the scenario does not state it; else null.
+const CauseKey* default_timeout(const Cause& cause) {
+  const bool has_timeouts = cause.victim && cause.victim->timed_out && !cause.keys.empty() &&
+                            cause.kind != CauseKind::kRetries &&
+                            !Holdup::is_decision(cause.stop.holdup);
+  return has_timeouts && cause.keys.front().is_default ? &cause.keys.front() : nullptr;
+}
+
+/// A cause that is itself the timeout says so in its clause.
+std::string default_timeout_text(const Cause& cause) {
+  const CauseKey* const timeout = default_timeout(cause);
+  return timeout == nullptr || cause.kind == CauseKind::kTimeout
+             ? ""
+             : fmt::format(" {} gave up after {}, the default timeout.",
+                           cause.victim->timed_out->caller.component,
+                           timeout->value);
+}
+
+std::string timeout_clause(const Cause& cause) {
+  const VictimStop& call = *cause.victim->timed_out;
+  const std::string& place = cause.stop.at.component;
+  const std::string rest = place == call.at.component ? "" : "; most of it goes to " + place;
+  if (const CauseKey* const timeout = default_timeout(cause)) {
+    std::vector<std::string> paths;
+    for (const CauseKey& key : cause.keys) {
+      if (key.is_default) {
+        paths.push_back(key.path);
+      }
+    }
+    return fmt::format(
+        "{} gave up on {} after {}, the default, which is too short even without a queue{}; set {}",
+        call.caller.component,
+        call.at.component,
+        timeout->value,
+        rest,
+        fmt::join(paths, " and "));
+  }
+  return fmt::format("{} gives up on {} after {}, which is too short even without a queue{}",
+                     call.caller.component,
+                     call.at.component,
+                     rough_time(call.time),
+                     rest);
+}
+
 /// Empty if the stop has recorded nothing that says more than its place.
 std::string holdup_text(const RunResult& result, const VictimStop& stop) {
+  if (Holdup::is_decision(stop.holdup)) {
+    return decision_holdup_text(stop);
+  }
   if (stop.holdup == Holdup::Kind::kSize) {
     return fmt::format(
         "the messages of {} are too large for {}", stop.caller.component, stop.at.component);
@@ -146,16 +203,13 @@ std::string resource_cause_text(const RunResult& result,
   }
   text += senders_text(result, cause.component, {cause.since, cause.until});
   if (is_policy && limit.hot_key.empty()) {
-    return text + " Its queue is so long that callers leave before their turn" +
-           (with_advice ? "; to shed that load: --set " + shell_word(cause.advice) : "") + ".";
+    return text + " Its queue is so long that callers leave before their turn.";
   }
   if (is_policy) {
-    return fmt::format(
-        "{} {} loads key {} many times at once.{}",
-        text,
-        cause.senders.front().component,
-        limit.hot_key,
-        with_advice ? " To load it once: --set " + shell_word(cause.advice) + "." : "");
+    return fmt::format("{} {} loads key {} many times at once.",
+                       text,
+                       cause.senders.front().component,
+                       limit.hot_key);
   }
   return text + remedy_text(result, limit);
 }
@@ -180,7 +234,8 @@ std::string unsure_text(const RunResult& result, const Cause& cause) {
                                                  moment_text(cause.decision->time))
                                    : "");
   } else if (cause.victim && !cause.stop.at.component.empty()) {
-    return "The cause is unclear: " + stop_text(result, cause.stop) + ".";
+    return "The cause is unclear: " + stop_text(result, cause.stop) + "." +
+           default_timeout_text(cause);
   }
   if (clauses.empty()) {
     return cause.sample > 0 ? "No single cause stands out." : text;
@@ -253,13 +308,7 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
     return fmt::format("{}, so {}", timed_event(result, *cause.event), stop_text(result, told));
   }
   if (cause.kind == CauseKind::kTimeout && cause.victim && cause.victim->timed_out) {
-    const VictimStop& call = *cause.victim->timed_out;
-    return fmt::format(
-        "{} gives up on {} after {}, which is too short even without a queue{}",
-        call.caller.component,
-        call.at.component,
-        rough_time(call.time),
-        stop.at.component == call.at.component ? "" : "; most of it goes to " + stop.at.component);
+    return timeout_clause(cause);
   }
   if (cause.kind == CauseKind::kOwnFailure && stop.failure != "overloaded" &&
       stop.holdup != Holdup::Kind::kSize) {
@@ -295,12 +344,10 @@ std::string cause_text(const RunResult& result,
     text = resource_cause_text(result, cause, *cause.limit, with_advice, label);
   } else {
     text = label + cause_clause(result, cause) + ".";
-    text += with_advice && !cause.advice.empty()
-                ? " Remedy: --set " + shell_word(cause.advice) + "."
-                : "";
   }
-  text += holders_text(result, cause.stop);
-  if (!cause.others.empty() && cause.others.front().component != cause.component) {
+  text += holders_text(result, cause.stop) + default_timeout_text(cause);
+  if (!cause.others.empty() && (cause.others.front().component != cause.component ||
+                                cause.others.front().kind == CauseKind::kTimeout)) {
     const Cause& next = cause.others.front();
     text += fmt::format(
         " In about {} of the cases, {}.", whole_percent(next.share), cause_clause(result, next));

@@ -371,6 +371,14 @@ class StoryTeller {
            decision.type == kPutOffCutOver || decision.type == kGaveUpCutOver;
   }
 
+  /// Without a fault, an ejection takes a live server from users who already suffer there.
+  [[nodiscard]] bool is_of_cause(const ComponentDecision& decision) const {
+    return decision.type == DecisionType::kEjected &&
+           std::ranges::any_of(result_.causes, [&decision](const Cause& cause) {
+             return cause.objective && cause.component == decision.component && !cause.decision;
+           });
+  }
+
   /// Fills the room that is left with the most important decisions after the first fault.
   void tell_decisions() {
     nanoseconds first = nanoseconds::max();
@@ -383,7 +391,8 @@ class StoryTeller {
       const bool is_idle = decision.type == DecisionType::kReturned ||
                            (decision.type == DecisionType::kContinuedAlone && decision.value == 0);
       if (const auto rank = rank_in_story(decision);
-          rank && (decision.time >= first || is_of_procedure(decision)) && !is_idle) {
+          rank && (decision.time >= first || is_of_procedure(decision) || is_of_cause(decision)) &&
+          !is_idle) {
         by_rank.emplace(*rank, &decision);
       }
     }

@@ -7,6 +7,7 @@
 #include "models/common/client/handshake_end.h"
 #include "models/common/client/idle_end.h"
 #include "sim/net/model_path.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -250,9 +251,7 @@ Task<Reply> Balancer::Machine::forward(const Request& request, Packet& packet) {
     chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
   }
   if (chosen == nullptr) {
-    co_return counted.end(queue_ && uplink_->available() > 0
-                              ? Reply::failed(Status::kOverloaded)
-                              : host().failure_of(*behind_, Status::kUnavailable, request.trace));
+    co_return counted.end(turn_away(request));
   }
   ++requests_;
   const Time began = now();
@@ -358,6 +357,15 @@ bool Balancer::Machine::may_retry(const Request& request,
               .attempts = static_cast<std::int64_t>(attempts),
               .age = age,
               .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0});
+}
+
+/// For a request that has got no instance.
+Reply Balancer::Machine::turn_away(const Request& request) const {
+  if (queue_ && uplink_->available() > 0) {
+    return Reply::failed(Status::kOverloaded);
+  }
+  host().mark(request.trace, kByEjection);
+  return host().failure_of(*behind_, Status::kUnavailable, request.trace);
 }
 
 void Balancer::Machine::note_retry() const {

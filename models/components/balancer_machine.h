@@ -67,6 +67,7 @@ class Balancer::Machine final : public Endpoint {
                                Status status,
                                std::size_t attempts,
                                Duration age) const;
+  [[nodiscard]] Reply turn_away(const Request& request) const;
   void note_retry() const;
   [[nodiscard]] bool waits_before_same() const;
   [[nodiscard]] Endpoint* choose_for_retry(const Request& request,

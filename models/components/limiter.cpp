@@ -9,6 +9,7 @@
 #include "sim/component/directory.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -150,6 +151,7 @@ class RateLimiter::Gate final : public Endpoint {
   Task<Reply> handle(const Request& request, Packet&) override {
     Duration delay{0};
     if (!limiter_.admit(host().kernel().now(), delay)) {
+      host().mark(request.trace, kByRateLimit);
       co_return Reply::failed(Status::kRateLimited);
     }
     if (delay > Duration{0}) {

@@ -2,6 +2,7 @@
 
 #include "models/common/servers/life/on_demand.h"
 #include "sim/net/call.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -52,6 +53,7 @@ Task<Reply> Service::Replica::run_on_demand(const Request& request, Packet& pack
       co_return co_await Call(host(), service_, request);
     }
     instances.count_refusal();
+    host().mark(request.trace, kByRateLimit);
     co_return Reply::failed(Status::kRateLimited);
   }
   const OnDemand::Place place(instances, index());

@@ -30,21 +30,25 @@ values:
       clients keep an answer.
   - key: check.every
     value: 30s
+    range: [5s, 300s]
     setting: HealthCheckIntervalSeconds
     basis: documented
     source: "User Guide for Application Load Balancers, Health checks"
   - key: check.timeout
     value: 5s
+    range: [2s, 120s]
     setting: HealthCheckTimeoutSeconds
     basis: documented
     source: "User Guide for Application Load Balancers, Health checks"
   - key: check.failures
     value: 2
+    range: [2, 10]
     setting: UnhealthyThresholdCount
     basis: documented
     source: "User Guide for Application Load Balancers, Health checks"
   - key: check.successes
     value: 5
+    range: [2, 10]
     setting: HealthyThresholdCount
     basis: documented
     source: "User Guide for Application Load Balancers, Health checks"

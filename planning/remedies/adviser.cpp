@@ -112,8 +112,21 @@ void Adviser::try_siblings(const std::vector<Candidate>& suspects) {
   }
 }
 
+/// A longer timeout meets the next one on its path, and the other retries go on.
+void Adviser::try_chain(const std::vector<Candidate>& suspects) {
+  std::vector<Candidate> chain = suspects;
+  std::erase_if(chain, [](const Candidate& one) { return !one.is_in_chain; });
+  if (chain.size() > 1 && !open_goals().empty() && has_time()) {
+    keep(experiments_.try_together(chain));
+  }
+}
+
 void Adviser::search(const std::vector<Candidate>& suspects) {
-  try_each(suspects, kChosenAndNear, HUGE_VAL);
+  const Candidate* const link = find_in(suspects, true, &Candidate::is_in_chain);
+  const double of_chain = link == nullptr ? HUGE_VAL : std::max(link->weight, kChosenAndNear);
+  try_each(suspects, of_chain, HUGE_VAL);
+  try_chain(suspects);
+  try_each(suspects, kChosenAndNear, of_chain);
   // A setting may act only beyond a threshold, as a timeout does.
   for (const Candidate& one : suspects) {
     if (one.key_class == KeyClass::kSetting && one.weight >= kChosenAndNear &&

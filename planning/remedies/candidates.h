@@ -32,7 +32,8 @@ struct Candidate {
   std::string risk{};
   std::string slows_copy_of{};  ///< a store; empty for any other change
   bool weakens = false;         ///< the risk is certain
-  std::string advised{};        ///< the value that `run` prints for this key; may be empty
+  std::string advised{};        ///< the value that the cause of the run proposes; may be empty
+  bool is_in_chain = false;  ///< one of the timeouts or retries on a path, which act only together
 
   /// The change to `value`, with its companions.
   [[nodiscard]] std::vector<std::string> settings(const std::string& value) const;

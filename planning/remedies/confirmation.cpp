@@ -15,7 +15,7 @@ namespace napkin::planning {
 
 namespace {
 
-/// A run without each suspected event, and one with the advice that `run` prints.
+/// A run without each suspected event, and one with the advice of the cause.
 std::vector<CauseTrial> trials_for(const RunResult& result, const Cause& cause) {
   constexpr std::size_t kTrialsMax = 6;
   std::vector<CauseTrial> trials;

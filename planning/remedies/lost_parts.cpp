@@ -5,6 +5,7 @@
 #include "planning/remedies/adviser.h"
 #include "planning/settled_start.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/autoscaling.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/part_owner.h"
@@ -17,7 +18,7 @@ std::vector<LostPart> lost_parts(const ScenarioPlan& plan, const RunResult& resu
   std::vector<LostPart> lost;
   for (const Cause& cause : result.causes) {
     const ComponentModel* const part = model.find(cause.component);
-    if (part == nullptr || !cause.event || cause.event->verb.harm != Harm::kStops ||
+    if (part == nullptr || !cause.event || !is_among(cause.event->name, "kill crash") ||
         !cause.event->components.contains(cause.component) || !is_in_system(*part->part) ||
         part->copies.key.empty() || is_overridden(model, part->copies.key) ||
         plan.common_name(*part->part) != part->name() ||

@@ -31,6 +31,8 @@ constexpr double kTellingShare = 0.02;  // of the run, for a timer
 constexpr double kUndeclared = 0.25;    // the other direction of a setting
 constexpr double kOfTheBottleneck = 6;  // above all products of the others
 constexpr double kOfABusyResource = 0.9;
+constexpr double kOfADecision =
+    26;  // above a written value of the bottleneck, and the rate of a copy
 
 /// Below this use, a resource hardly makes a request wait.
 constexpr double kBusyUse = 0.3;
@@ -75,7 +77,15 @@ class RunSigns {
     }
   }
 
+  [[nodiscard]] bool is_in_chain(const Lever& lever, const LeverMove& move) const {
+    return move.way == chain_way_ && find_in(chain_, lever.key) != nullptr;
+  }
+
   [[nodiscard]] double weight_of(const Lever& lever, const LeverMove& move) const {
+    if (is_in_chain(lever, move) ||
+        (move.is_declared && find_in(decisive_, lever.key) != nullptr)) {
+      return (move.weakens ? kOfATrade : 1) * kOfADecision;
+    }
     const double place = lever.component.empty() ? kAtTheCause
                          : lever.callee.empty()
                              ? nearness(lever.component)
@@ -129,8 +139,22 @@ class RunSigns {
                   &ResourceResult::name);
       awaited_.push_back(resource == nullptr ? "." + cause.stop.resource : resource->key.path);
     }
+    add_keys(cause);
     for (const Cause& other : cause.others) {
       add_cause(other);
+    }
+  }
+
+  /// The timeout that has ended a long wait in a queue or an outage is no suspect of its own.
+  void add_keys(const Cause& cause) {
+    const std::vector<std::string> paths = collected(cause.keys, &CauseKey::path);
+    if (Holdup::is_decision(cause.stop.holdup)) {
+      decisive_ = joined(std::move(decisive_), paths);
+    } else if (chain_.empty() &&
+               (cause.kind == CauseKind::kTimeout || cause.kind == CauseKind::kRetries)) {
+      chain_ = paths;
+      chain_way_ =
+          cause.kind == CauseKind::kTimeout ? LeverMove::Way::kMore : LeverMove::Way::kLess;
     }
   }
 
@@ -187,6 +211,9 @@ class RunSigns {
   bool has_failures_ = false;
   std::map<std::string, double> nearness_;  // to the victims, by the entry of a component
   std::vector<std::string> awaited_;        // the keys of the resources for which they waited
+  std::vector<std::string> decisive_;       // those of the decisions that have stopped them
+  std::vector<std::string> chain_;          // the timeouts or the retries on their way
+  LeverMove::Way chain_way_ = LeverMove::Way::kMore;
 };
 
 /// A time that is longer than the run never ends in it, as with a timeout that is switched off.
@@ -260,7 +287,7 @@ void add_capacity_suspect(const SystemModel& model,
   }
 }
 
-/// The advice of the first screen gets the first run.
+/// The value that a cause proposes gets the first run of its key.
 void add_advised(const SystemModel& model, const std::string& advice, std::vector<Candidate>& all) {
   const std::size_t sign = advice.find('=');
   if (sign == std::string::npos) {
@@ -357,6 +384,7 @@ std::vector<Candidate> suspects_for(const ScenarioPlan& plan,
       if (Candidate candidate = candidate_of(lever, move, result.duration);
           !candidate.values.empty()) {
         candidate.weight = signs.weight_of(lever, move);
+        candidate.is_in_chain = signs.is_in_chain(lever, move);
         all.push_back(std::move(candidate));
       }
     }

@@ -5,8 +5,57 @@
 
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
+#include "sim/spec/timeline_entry.h"
 
 namespace napkin::planning {
+
+namespace {
+
+void postpone(ScenarioPlan& plan, Duration delay) {
+  const auto shift = [delay](std::optional<Duration>& time) {
+    time = time > Duration::zero() ? std::optional(add_saturating(*time, delay)) : time;
+  };
+  for (TimelineEntry& entry : plan.keys.timeline) {
+    shift(entry.when.at);
+    shift(entry.when.until);
+  }
+  for (Expectation& objective : plan.expectations) {
+    shift(objective.measure.window.start);
+    shift(objective.measure.window.end);
+  }
+  plan.keys.run.duration = add_saturating(plan.keys.run.duration, delay);
+}
+
+}  // namespace
+
+/// The longest timer that these settings change, if the moment of a fault within its period could
+/// matter; else 0. Other seeds already shift short ones, and a changing load is tied to its times.
+Duration VariantRuns::changed_period(const std::vector<std::string>& settings) const {
+  constexpr int kShortPart = 20;  // of the run
+  if (result_.timeline.empty()) {
+    return {};
+  }
+  const CompiledScenario written = load({});
+  const CompiledScenario variant = load(settings);
+  const SystemModel before(written.plan);
+  const SystemModel after(variant.plan);
+  Duration longest{0};
+  for (const ComponentModel& component : after.components()) {
+    const ComponentModel* const old = before.find(component.name());
+    for (const Fact<Duration>& period : component.periods) {
+      const auto* const same =
+          old == nullptr ? nullptr : find_in(old->periods, period.key, &Fact<Duration>::key);
+      longest = same == nullptr || same->value != period.value ? std::max(longest, period.value)
+                                                               : longest;
+    }
+  }
+  const Duration run = variant.plan.keys.run.duration;
+  const bool is_steady = std::ranges::all_of(after.loads(), [](const LoadShape* load) {
+    return load->spikes.empty() && load->curve.empty() && !load->is_recorded;
+  });
+  return is_steady && longest > run / kShortPart ? std::min(longest, run) : Duration{0};
+}
 
 CompiledScenario VariantRuns::load(const std::vector<std::string>& settings) const {
   LoadRequest request = scenario_;
@@ -14,7 +63,9 @@ CompiledScenario VariantRuns::load(const std::vector<std::string>& settings) con
   return runner_.load(request);
 }
 
-Observation VariantRuns::observe(const std::vector<std::string>& settings, bool confirms) {
+Observation VariantRuns::observe(const std::vector<std::string>& settings,
+                                 bool confirms,
+                                 Duration delay) {
   // A variant with far more events than the scenario has a storm of its own, and is no remedy.
   constexpr std::uint64_t kTimesTheEvents = 20;
   constexpr std::uint64_t kFewEvents = 2'000'000;
@@ -30,6 +81,7 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings, bool 
     CompiledScenario variant = load(settings);
     RunKeys& keys = variant.plan.keys.run;
     variant.plan.claims.clear();
+    postpone(variant.plan, delay);
     keys.budget.events = std::min(keys.budget.events.value_or(most), most);
     if (confirms) {
       ++keys.seed;
@@ -82,6 +134,16 @@ Observation VariantRuns::confirm(const std::vector<std::string>& settings) {
     if (result_.expectations[index].verdict == Verdict::kMissed &&
         seen.run->expectations[index].verdict != Verdict::kMet) {
       seen.excess[index] += 2;
+    }
+  }
+  // A remedy must also work if the fault comes at another moment of a period that it has changed.
+  const Duration period = seen.excess.empty() ? Duration{0} : changed_period(settings);
+  for (int quarter = 1; quarter < 4 && period > Duration{0}; ++quarter) {
+    const Observation later = observe(settings, false, period * quarter / 4);
+    for (std::size_t index = 0; index < later.excess.size(); ++index) {
+      if (result_.expectations[index].verdict == Verdict::kMissed && later.excess[index] > 1) {
+        seen.excess[index] = std::max(seen.excess[index], later.excess[index]);
+      }
     }
   }
   return seen;

@@ -34,7 +34,11 @@ class VariantRuns {
   [[nodiscard]] std::uint64_t later_events() const { return later_events_; }
 
  private:
-  [[nodiscard]] Observation observe(const std::vector<std::string>& settings, bool confirms);
+  /// `delay` makes the faults, the windows of the objectives and the end of the run later.
+  [[nodiscard]] Observation observe(const std::vector<std::string>& settings,
+                                    bool confirms,
+                                    Duration delay = {});
+  [[nodiscard]] Duration changed_period(const std::vector<std::string>& settings) const;
 
   const LoadRequest& scenario_;
   const Runner& runner_;

@@ -120,6 +120,14 @@ std::string fix_text(const Remedy& remedy, const Group& group) {
                      drawbacks);
 }
 
+/// The likeliest keys come first.
+std::string tried_text(const planning::Weaknesses& found) {
+  constexpr std::size_t kNamedMax = 4;
+  std::vector<std::string> keys = found.not_enough;
+  keys.resize(std::min(keys.size(), kNamedMax));
+  return keys.empty() ? "" : fmt::format(", such as those of {}", fmt::join(keys, ", "));
+}
+
 std::string no_remedy_text(const planning::WhyReport& report, std::size_t objective) {
   const planning::Weaknesses& found = report.weaknesses;
   if (!report.stop_reason.empty()) {
@@ -138,7 +146,9 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
              ? fmt::format("None of the {} likeliest changes is enough; {} others were not tried.",
                            found.tried,
                            found.untried)
-             : fmt::format("No setting helps: none of {} changes is enough.", found.tried);
+             : fmt::format("No setting helps: none of {} changes is enough{}.",
+                           found.tried,
+                           tried_text(found));
 }
 
 /// The one whose key has most to do with what the victims have met, whatever it costs.

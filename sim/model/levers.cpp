@@ -214,6 +214,11 @@ class LeverFinder {
                 .upper = usual_bound(key.usual_most, info.unit, info.upper),
                 .moves = moves_of(key),
                 .key_class = key.key_class.value_or(KeyClass::kGiven)};
+    const ProductValue* const own = value_of_product(spot.declared);
+    if (own != nullptr && !own->range.empty()) {
+      lever.lower = usual_bound(own->range.front(), info.unit, lever.lower);
+      lever.upper = usual_bound(own->range.back(), info.unit, lever.upper);
+    }
     std::erase_if(lever.moves, [&](const LeverMove& move) {
       if (move.way == Way::kAdd || !value) {
         return move.way != Way::kAdd || value || !(has_map || move.creates_map);
@@ -229,21 +234,22 @@ class LeverFinder {
                              load->scale.value != 1 && info.unit == QuantityKind::kRate &&
                              lever.key_class == KeyClass::kGiven;
       lever.word = is_scaled ? fmt::format("which this run multiplies by {:.3g}", load->scale.value)
-                             : word_for(spot.declared);
+                   : own == nullptr ? ""
+                                    : own->setting;
       found_.push_back(std::move(lever));
     }
   }
 
-  [[nodiscard]] std::string word_for(const std::string& declared) const {
+  [[nodiscard]] const ProductValue* value_of_product(const std::string& declared) const {
     for (const ProductValue& value : product_.values) {
       std::string key = "." + value.key;
       std::erase_if(key,
                     [](char letter) { return letter == '[' || letter == ']' || letter == '?'; });
       if (key == declared) {
-        return value.setting;
+        return &value;
       }
     }
-    return "";
+    return nullptr;
   }
 
   const ComponentModel& component_;
@@ -320,6 +326,24 @@ void add_surroundings(const Node& root, std::vector<Lever>& found) {
   }
 }
 
+/// With two zones, one of them has the majority of each group. A third one is the only further
+/// change of places that keeps the meaning of the timeline.
+void add_zones(const Node& root, std::vector<Lever>& found) {
+  for (const NodeEntry& region : root.at("regions").entries()) {
+    if (const Node zones = region.value.at("zones"); zones.text() == "2" && root.at("timeline")) {
+      found.push_back({.key = "regions." + region.key + ".zones",
+                       .origin = zones.mark().origin(),
+                       .value = zones,
+                       .unit = QuantityKind::kCount,
+                       .moves = {{.way = Way::kTo,
+                                  .value = "3",
+                                  .signs = "fault",
+                                  .risk = "more traffic crosses zones"}},
+                       .key_class = KeyClass::kSetting});
+    }
+  }
+}
+
 /// How often the written values use a parameter, also in formulas.
 std::ptrdiff_t uses_of(const Node& node, const std::string& parameter) {
   std::ptrdiff_t uses = 0;
@@ -390,6 +414,7 @@ std::vector<Lever> levers_of(const SystemModel& model) {
   });
   add_actions(model, found);
   add_surroundings(model.plan().root, found);
+  add_zones(model.plan().root, found);
   name_parameters(model.plan().root, found);
   return found;
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/net/traffic_book.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin {
 
@@ -25,6 +26,7 @@ bool Call::await_suspend(std::coroutine_handle<> waiting) {
       ++counts.sent;
       ++counts.failed;
     }
+    caller_.mark(packet_->request().trace, kByEjection);
     reply_ = caller_.failure_of(callee, Status::kUnavailable, packet_->request().trace);
     return false;
   }

@@ -47,7 +47,7 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
   require_keys(item,
                name,
                {"key", "basis"},
-               {"value", "setting", "source", "note", "fixed", "most", "for", "unless"});
+               {"value", "setting", "source", "note", "fixed", "most", "for", "unless", "range"});
   require_of_product(item.find("value") != nullptr, name, "expected the key value");
   ProductValue value{.key = item.at("key").text(),
                      .value = {},
@@ -58,7 +58,11 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
                      .is_fixed = item.at("fixed").text() == "true",
                      .is_most = item.at("most").text() == "true",
                      .only_for = collected(item.at("for").items(), &Node::text),
-                     .unless = item.at("unless").text()};
+                     .unless = item.at("unless").text(),
+                     .range = collected(item.at("range").items(), &Node::text)};
+  require_of_product(value.range.empty() || value.range.size() == 2,
+                     name,
+                     value.key + " needs two ends of its range");
   const bool needs_source = value.basis == "documented" || value.basis == "measured";
   require_of_product(needs_source ? !value.source.empty() : value.basis == "assumed",
                      name,

@@ -26,6 +26,8 @@ struct ProductValue {
   bool is_most = false;   ///< it is no default, but replaces a larger count of the scenario
   std::vector<std::string> only_for{};  ///< of a library: these products; empty: all
   std::string unless{};                 ///< a key of the scenario that keeps this value out
+  std::vector<std::string>
+      range{};  ///< the least and the most that the product allows; may be empty
 };
 
 /// A setting by the name and in the unit of its product or library.

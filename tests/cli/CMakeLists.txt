@@ -301,8 +301,10 @@ add_test(NAME Connections.HaveTheirWholeLife
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/connections.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/meanings.py $<TARGET_FILE:napkin>)
+add_test(NAME Causes.NameTheDecision
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/decisions.py $<TARGET_FILE:napkin>)
 set_tests_properties(Connections.HaveTheirWholeLife Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
-  PROPERTIES LABELS gate)
+  Causes.NameTheDecision PROPERTIES LABELS gate)
 napkin_add_generator(Generated.SpellingsAgree generators/spellings.py gate 16 long 400)
 add_test(NAME Stores.HavePlansForTheirOperations
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/plans.py $<TARGET_FILE:napkin> postgresql cassandra)

@@ -7,6 +7,7 @@
 
 #include "models/common/replication/raft_member.h"
 #include "sim/net/call.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -33,7 +34,7 @@ Task<Reply> RaftMember::forward(const Request& request, Packet& packet) {
     co_await host().sleep(kLeaderPoll);
   }
   if (kernel.now() > since) {
-    host().note(request.trace, kByReplicas, since);
+    host().note(request.trace, kByMajority, since);
   }
   const std::optional<std::uint32_t> leader = raft_.leader();
   if (!leader || kernel.now() >= until) {

@@ -11,6 +11,7 @@
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
 #include "sim/net/packet.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -97,6 +98,9 @@ std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Pa
   const bool may_answer =
       rules_.replicas_answer && !rules_.of(request.operation).changes && !lacks_data_;
   const bool may_forward = rules_.forwards && packet.caller().owner() != host().owner();
+  if (!may_answer && !raft_.leader()) [[unlikely]] {
+    host().mark(request.trace, kByMajority);
+  }
   return may_answer || raft_.leads() || may_forward ? std::nullopt : std::optional(redirection());
 }
 

@@ -8,6 +8,7 @@
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
 #include "sim/net/world.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -91,6 +92,8 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
   if (!is_accepted && is_primary_ && !is_up_to_date()) [[unlikely]] {
     static constexpr Holdup kByLog{Holdup::Kind::kResource, "log"};
     host().mark(request.trace, kByLog);
+  } else if (!is_accepted && is_primary_) {  // it has stepped down, or does not serve yet
+    host().mark(request.trace, kByNoPrimary);
   }
   return is_accepted ? std::nullopt : std::optional(redirection());
 }

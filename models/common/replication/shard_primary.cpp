@@ -11,6 +11,7 @@
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 #include "sim/net/model_path.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -129,7 +130,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
                                                                   : redirection();
   }
   if (rules_.replication.in_sync_min > 1 && refuses_writes()) [[unlikely]] {
-    host().mark(request.trace, kByReplicas);
+    host().mark(request.trace, kByFewCopies);
     co_return Reply{.status = Status::kUnavailable, .value = CallerView::name_of(number_)};
   }
   if (is_scattered(request)) {

@@ -6,6 +6,7 @@
 
 #include "models/structures/arguments.h"
 #include "sim/net/gather.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -131,6 +132,10 @@ bool KeyMover::is_open(const Request& request, bool changes) {
 Task<std::optional<Reply>> KeyMover::admit(Request request, bool changes) {
   const Time asked = host().kernel().now();
   Verdict verdict = judge(request, changes, asked);
+  const bool is_held = verdict == Verdict::kWait && map().stage == ShardMap::Stage::kStop;
+  if (is_held) {
+    host().mark(request.trace, kByCutOver);
+  }
   while (verdict == Verdict::kWait && host().kernel().now() < request.deadline) {
     co_await changed_.wait(host().tasks(),
                            std::min(request.deadline, host().kernel().now() + kMoveTimeout));
@@ -138,6 +143,9 @@ Task<std::optional<Reply>> KeyMover::admit(Request request, bool changes) {
     if (verdict == Verdict::kWait && !member_.leads()) {  // only a primary learns the map
       co_return member_.redirection();
     }
+  }
+  if (is_held) {
+    host().note(request.trace, kByCutOver, asked);
   }
   switch (verdict) {
     case Verdict::kServe:

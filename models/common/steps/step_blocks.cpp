@@ -262,6 +262,14 @@ Task<Status> StepRunner::try_pooled_block(const StepAction& action,
 }
 
 /// Runs the steps of a block, with its retries.
+namespace {
+
+bool has_call(const StepAction& action) {
+  return action.kind == StepAction::Kind::kCall || std::ranges::any_of(action.children, has_call);
+}
+
+}  // namespace
+
 Task<Status> StepRunner::try_block(const StepAction& action, StepFrame& frame, Time deadline) {
   StepRetries* const retries = retries_[action.number].get();
   algorithms::RetryProgress progress = first_attempt(action, frame);
@@ -275,6 +283,7 @@ Task<Status> StepRunner::try_block(const StepAction& action, StepFrame& frame, T
     if (!co_await wait_for_retry(retries, progress, frame, deadline)) {
       co_return status;
     }
+    retries->repeated_calls += has_call(action) ? 1 : 0;
   }
 }
 

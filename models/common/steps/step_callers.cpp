@@ -70,12 +70,21 @@ Caller::Counts StepRunner::counts() const {
   for (const auto& caller : callers_) {
     sum += caller->counts();
   }
+  for (const auto& block : retries_) {  // its callers take each repeated call for a new one
+    sum.requests -=
+        block ? std::min(block->repeated_calls, std::max<std::int64_t>(sum.requests - 1, 0)) : 0;
+  }
   return sum;
 }
 
 void StepRunner::restart_statistics() {
   for (const auto& caller : callers_) {
     caller->restart_statistics();
+  }
+  for (const auto& block : retries_) {
+    if (block) {
+      block->repeated_calls = 0;
+    }
   }
 }
 

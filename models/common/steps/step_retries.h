@@ -20,6 +20,8 @@ struct StepRetries {
   algorithms::RetrySchedule schedule;
   std::optional<RetryBudgets> budget;
   RandomStream random;
+  std::int64_t repeated_calls =
+      0;  ///< since the restart of the statistics; at least one for each retry
 };
 
 }  // namespace napkin::components

@@ -7,6 +7,7 @@
 #include "models/components/key_value/versions.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -148,6 +149,7 @@ Task<Reply> KeyValueNode::get(const Request& request) {
     has_quorum = co_await repair_first(found, newest, answers, quorum);
   }
   if (!has_quorum) {
+    host().mark(request.trace, kByFewCopies);
     co_return Reply{.status = Status::kUnavailable, .content = note};
   }
   Reply reply = answer(request, found.bytes, newest, expected);

@@ -6,8 +6,20 @@
 #include "models/components/key_value/node.h"
 #include "models/components/key_value/versions.h"
 #include "sim/net/call.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
+
+namespace {
+
+Status status_of_write(Host& coordinator, const Request& request, bool reached_quorum) {
+  if (!reached_quorum) {
+    coordinator.mark(request.trace, kByFewCopies);
+  }
+  return reached_quorum ? Status::kOk : Status::kUnavailable;
+}
+
+}  // namespace
 
 class KeyValueNode::OpenWrite {
  public:
@@ -127,7 +139,7 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
   if (setup_.sample.is_wanted) [[unlikely]] {
     sample_write(request.key, round, own > 0, reached_quorum);
   }
-  const Reply reply{.status = reached_quorum ? Status::kOk : Status::kUnavailable,
+  const Reply reply{.status = status_of_write(host(), request, reached_quorum),
                     .value = request.value,
                     .version = written.version,
                     .content = round.is_owner ? Content() : ring_};

@@ -7,6 +7,7 @@
 #include "models/common/control/replica_wait.h"
 #include "models/components/message_queue/consensus.h"
 #include "sim/net/world.h"
+#include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {
 
@@ -171,6 +172,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   const std::uint32_t number = partition_of(request, packet);
   Partition* const found = led(number);
   if (found == nullptr) {
+    host().mark(request.trace, kByNoPrimary);
     co_return redirection(number);
   }
   Partition& partition = *found;
@@ -201,6 +203,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   }
   const std::optional<Message> message = store(partition, request);
   if (!message) {
+    host().mark(request.trace, kByFewCopies);
     co_return Reply::failed(Status::kUnavailable);
   }
   const PartitionLog::Offset end = partition.log.end();

@@ -69,7 +69,8 @@ void declare_cut_over(Declaration<Sql::ReshardKeys>& keys) {
           "the cut-over begins only when all new shards answer, and lag by at most this time; "
           "default: it does not ask")
       .setting()
-      .less("fault timeouts", "the cut-over may begin later");
+      .less("fault timeouts", "the cut-over may begin later")
+      .add("1s", "fault timeouts", "the cut-over may begin later");
   keys.duration("give_up_after", &Keys::give_up_after)
       .at_least("100ms")
       .help(

@@ -9,7 +9,11 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/autoscaling.h"
+#include "sim/model/first_traffic.h"
+#include "sim/model/part_product.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/causes/thresholds.h"
 #include "sim/schema/value_info.h"
@@ -212,6 +216,58 @@ std::string setting_for(const SystemModel& model, const LoadedResource& full, do
                            : fmt::format("{:.0f}{}", std::ceil(needed - 1e-9), key.suffix));
 }
 
+/// True if its product bounds the values inside this key, which a whole new map would ignore.
+bool has_range_below(const ScenarioPlan::Part& part, const std::string& key) {
+  const Product* const product = product_of(part);
+  return product != nullptr &&
+         std::ranges::any_of(product->values, [&key](const ProductValue& one) {
+           return !one.range.empty() && one.key.starts_with(key + ".");
+         });
+}
+
+/// True if more of a full resource is certain to help. Its demand must not come from retries or
+/// adapt to the replies, everything else must have room for the requests that it then lets pass,
+/// and no objective may limit the size or the price.
+bool is_proven(const SystemModel& model,
+               const RunResult& result,
+               const LoadedResource& full,
+               const Bottleneck& found) {
+  constexpr double kRepeatedMax = 0.1;
+  constexpr double kOtherLoadMax = 0.9;
+  const auto is_met = [](const ExpectationResult& one) { return one.verdict == Verdict::kMet; };
+  const auto limits_size = [](const ExpectationResult& one) {
+    return is_among(one.measure.function, "cost instances") ||
+           (one.measure.function == "utilisation" && one.comparison.starts_with('>'));
+  };
+  if (found.advice.empty() || found.repeated_share >= kRepeatedMax || found.instance_share > 0 ||
+      (!result.expectations.empty() && std::ranges::all_of(result.expectations, is_met)) ||
+      std::ranges::any_of(result.expectations, limits_size) ||
+      std::ranges::any_of(model.loads(), [](const LoadShape* one) { return one->is_closed; })) {
+    return false;
+  }
+  const std::vector<ResourceForecast> loads = steady_loads(first_traffic(model.plan())).known;
+  const auto is_of_part = [&](const ResourceForecast& one) {
+    return one.part != nullptr &&
+           model.plan().common_name(*one.part) == full.component->common_name;
+  };
+  const auto is_own = [&](const ResourceForecast& one) {
+    return is_of_part(one) && one.resource == found.resource;
+  };
+  const auto own = std::ranges::find_if(loads, is_own);
+  if (own == loads.end() || own->load <= 0 || own->rejects ||
+      (full.resource->role == ResourceRole::kHeld && !found.resource.starts_with("connections"))) {
+    return false;
+  }
+  const bool adds_instances = !found.advice.starts_with(full.resource->key.path + "=");
+  // A peak or a fault raises the demand above that of the start, perhaps for the others too.
+  const double peak = std::max(found.overload->load / own->load, 1.0);
+  return std::ranges::none_of(loads, [&](const ResourceForecast& one) {
+    const bool is_relieved =
+        is_own(one) || (adds_instances && is_of_part(one) && one.load <= own->load);
+    return !is_relieved && peak * one.load > kOtherLoadMax;
+  });
+}
+
 }  // namespace
 
 void add_advice(const ScenarioPlan& plan,
@@ -251,6 +307,7 @@ void add_advice(const ScenarioPlan& plan,
   if (first_load < kLoadMax && !ends_at_lock(plan, result, full, first_load)) {
     const double load = key.value > 0 ? std::max(first_load, key.needed / key.value) : first_load;
     found.advice = setting_for(model, full, load / kAdvisedUse);
+    found.is_proven = is_proven(model, result, full, found);
   }
 }
 
@@ -296,7 +353,8 @@ std::string safeguard_setting(const ScenarioPlan& plan,
        find_in(result.components, component, &ComponentResult::name)->safeguards) {
     const std::string key =
         model.key + "." + one.setting.substr(0, one.setting.find_first_of(".="));
-    if (one.against == against && find_in(model.fixed_keys, key) == nullptr) {
+    if (one.against == against && find_in(model.fixed_keys, key) == nullptr &&
+        !has_range_below(*model.part, one.setting.substr(0, one.setting.find('=')))) {
       return one.setting.empty() ? "" : model.key + "." + one.setting;
     }
   }

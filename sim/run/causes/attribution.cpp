@@ -90,8 +90,16 @@ class Attributor {
       one.kind = CauseKind::kRateLimit;
       return;
     }
-    if (!explain_aftermath(one, stop)) {
-      one.kind = plain_kind(*one.victim, stop);
+    if (explain_aftermath(one, stop)) {
+      return;
+    }
+    one.kind =
+        Holdup::is_decision(stop.holdup) ? CauseKind::kDecision : plain_kind(*one.victim, stop);
+    if (stop.holdup == Holdup::Kind::kEjection) {
+      one.decision = find_in(result_.decisions, true, [&stop](const ComponentDecision& decision) {
+        return decision.type == DecisionType::kEjected && decision.component == stop.at.component;
+      });
+      one.kind = one.decision == nullptr ? CauseKind::kUnsure : one.kind;
     }
   }
 
@@ -312,7 +320,8 @@ class Attributor {
     }
     if (victim.timed_out || stop.failure == "time_out") {
       // The call may also have been lost, or have waited for work that has no trace.
-      return answers_as_late(victim.timed_out.value_or(stop)) && !had_queue(stop)
+      return (answers_as_late(victim.timed_out.value_or(stop)) || answers_as_late(stop)) &&
+                     !had_queue(stop)
                  ? CauseKind::kTimeout
                  : CauseKind::kUnsure;
     }

@@ -8,8 +8,10 @@
 #include "sim/measure/result_queries.h"
 #include "sim/run/causes/advice.h"
 #include "sim/run/causes/attribution.h"
+#include "sim/run/causes/cause_keys.h"
 #include "sim/run/causes/thresholds.h"
 #include "sim/stats/cause_queries.h"
+#include "sim/stats/decision_holdups.h"
 #include "sim/stats/event_match.h"
 
 namespace napkin {
@@ -101,6 +103,45 @@ void look_for_stale_view(const ScenarioPlan& plan,
   }
 }
 
+/// A member knows only that it has no leader, which is also so during each election.
+void confirm_majority(const RunResult& result, VictimStop& stop) {
+  const auto* const store = find_in(result.components, stop.at.component, &ComponentResult::name);
+  if (stop.holdup != Holdup::Kind::kMajority || store == nullptr) {
+    return;
+  }
+  const std::string group = stop.at.address.substr(0, stop.at.address.rfind('['));
+  std::ptrdiff_t members = 0;
+  std::ptrdiff_t stopped = 0;
+  for (const InstanceResult& member : store->instances) {
+    const auto stops_it = [&](const TimelineEvent& event) {
+      return event.verb.harm == Harm::kStops && event.hosts.contains(member.address) &&
+             event.since <= stop.until && stop.since <= end_of(result, event);
+    };
+    if (member.address.starts_with(group + "[")) {
+      ++members;
+      stopped += std::ranges::any_of(result.timeline, stops_it) ? 1 : 0;
+    }
+  }
+  if (2 * stopped < members) {
+    stop.holdup = kByNoPrimary.kind;
+    stop.keys = kByNoPrimary.keys;
+  }
+}
+
+/// The requests that a cut-over holds take all connections, so later ones are refused before it.
+void follow_holders(const RunResult& result, VictimStop& stop) {
+  const auto* const store = find_in(result.components, stop.at.component, &ComponentResult::name);
+  const auto holds = [&stop](const DataMove& move) {
+    return move.stopped_at.value_or(kTimeMax) <= stop.since &&
+           stop.since < move.switched_at.value_or(kTimeMax);
+  };
+  if (stop.failure == "overloaded" && stop.resource == "connections" && store != nullptr &&
+      std::ranges::any_of(store->moves, holds)) {
+    stop.holdup = kByCutOver.kind;
+    stop.keys = kByCutOver.keys;
+  }
+}
+
 Cause cause_of_group(const ScenarioPlan& plan,
                      const RunResult& result,
                      const Attributions& group,
@@ -133,14 +174,17 @@ Cause cause_of_group(const ScenarioPlan& plan,
   if (one.decision != nullptr) {
     cause.decision = *one.decision;
   }
+  confirm_majority(result, cause.stop);
+  follow_holders(result, cause.stop);
   if (one.contention) {
     cause.address = one.contention->origin.instance->address;
     describe(plan, result, *one.contention, cause);
-  } else if (one.kind == CauseKind::kFault) {
+  } else if (one.kind == CauseKind::kFault && cause.stop.holdup != Holdup::Kind::kMajority) {
     look_for_stale_view(plan, result, *one.event, window.until, cause);
   } else if (one.kind == CauseKind::kTimeout && one.victim->timed_out) {
     cause.advice = longer_timeout(plan, result, *one.victim->timed_out);
   }
+  add_keys(SystemModel(plan), cause);
   return cause;
 }
 

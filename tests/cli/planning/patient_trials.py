@@ -100,7 +100,7 @@ expect: [error_rate(put) < 1%]
 
     def test_a_no_names_its_rule_and_its_cause(self):
         self.assertRegex(self.plan(1, WEB, "--survive=web[0]", "--set=users.retry={retries: 2}"),
-                         r"2\d% of get requests still take far longer.*own limit of 5%.*web.client.check")
+                         r"2\d% of get requests still take far longer.*own limit of 5%.*kept calling it.*With --fix")
         self.assertIn("That misses error_rate(get) < 5%", self.plan(1, WEB, "--survive=web[0]"))
 
     def test_a_count_includes_the_outage(self):

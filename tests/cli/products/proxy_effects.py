@@ -40,7 +40,10 @@ class Effects(unittest.TestCase):
     def test_advice_for_nginx_has_no_active_check(self) -> None:
         case = {"system": {"duration": "10s"}, "expect": "error_rate(page) < 1%"}
         for name, has_checks in ("nginx", False), ("envoy", True):
-            text = output_of(scenario_of(case, name, {}), "plan", "--survive", "any 1 of web", "-j", "1")
+            text = output_of(scenario_of(case, name, {}), "run", "--json", "--duration", "30s",
+                             "--set", "run.trace=true",
+                             "--set", "timeline=[{at: 2s, kill: 'web[0]', power_fails: true}]")
+            text = " ".join(cause["advice"] for cause in json.loads(text)["causes"])
             self.assertEqual("it.check" in text, has_checks, text)
 
 

@@ -147,8 +147,8 @@ class Rounds(WithQuestion):
     def test_advice_counts_the_steps_of_the_answer(self):
         pool = "web.on.count[0].connections={max: 1}"
         text = self.ends(1, "run", "good.yaml", "--set", pool, "--set", "components.readers.arrivals.constant=2k/s",
-                         "--set", "readers.retry.retries=0", "--set", "expect=[p99(count) < 50ms]")
-        self.assertIn("web.on.count[0].connections.max=", text)
+                         "--set", "readers.retry.retries=0", "--set", "expect=[p99(count) < 50ms]", "--json")
+        self.assertIn("web.on.count[0].connections.max=", json.loads(text)["causes"][0]["advice"])
 
 
 class Refusals(WithQuestion):

@@ -225,6 +225,23 @@ def slow_device_fills_its_buffer(napkin):
         assert least == connected and (abs(delivered - 2) <= 0.2 if connected else delivered < 2), (rule, delivered)
 
 
+def buffer_that_fills_after_the_run_is_not_met(napkin):
+    """A device gets 20kB a second and reads 10kB. So 300kB are full after 30s. At 5kB a second, they never are."""
+    def checked(rate, seconds):
+        return answer(napkin, system(
+            {"senders": users(rate, "api.send", users=1),
+             "phones": users(1, "api.ping", users=1, bandwidth="80kbps"),
+             "api": {"kind": "service", "on": {"ping": [{"work": "1ms"}],
+                                               "send": [{"call": "sockets.push", "bytes": "10kB"}]}},
+             "sockets": sockets(1, send_buffer="300kB", when_full="drop", client=NO_HEARTBEATS)}, [], seconds,
+            ["failed(send) == 0"]), "check -j1")["scenarios"][0]
+
+    short = checked(2, 20)
+    assert short["verdict"] == "inconclusive" and "sockets.send_buffer" in str(short), short
+    assert checked(2, 60)["verdict"] == "missed"
+    assert checked(0.5, 20)["verdict"] == "met"
+
+
 def three_servers(rate, timeout, front, down, seconds, expect):
     """They serve 240/s together. One dies at 15s."""
     work = {"work": {"uniform": {"low": "50ms", "high": "150ms"}}}
@@ -264,7 +281,8 @@ CASES = (abandoned_handshake_connects_no_user, storm_lasts_behind_a_service, sto
          handshake_waits_or_refuses, proxies_close_quiet_connections, tunnel_of_haproxy_overrides_client_and_server,
          shorter_limit_of_a_chain_counts, heartbeats_and_messages_keep_a_connection,
          rare_messages_lengthen_a_connection, connections_end_at_their_age, stalled_device_fills_its_buffer,
-         slow_device_fills_its_buffer, dead_server_of_haproxy_takes_the_retries, run_names_a_tipping_point)
+         slow_device_fills_its_buffer, dead_server_of_haproxy_takes_the_retries, run_names_a_tipping_point,
+         buffer_that_fills_after_the_run_is_not_met)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))

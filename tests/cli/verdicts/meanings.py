@@ -244,6 +244,15 @@ def crash_loses_a_range_and_repeats_no_id(napkin):
         assert (calls, twice) == (fetched, 0) and (target != "ids" or failed == 0), (target, calls, twice, failed)
 
 
+def concurrent_calls_fetch_one_range(napkin):
+    """Seven more calls come to each of two servers in the 70ms of its first fetch. A range outlasts the run."""
+    file = orders(5000, region="west") | {"regions": {"east": {}, "west": {}},
+                                          "links": [{"between": ["east", "west"], "latency": "35ms"}]}
+    calls, twice, booked, failed = values(answer(napkin, file))
+    assert (calls, twice, failed) == (2, 0, 0), (calls, twice, failed)
+    near(booked, 2000, 2)
+
+
 def two_groups(readers, replicas=2, **more):
     return system({"readers": readers, "writers": users(10, "web.put"),
                    "web": service(replicas, get=[{"work": "1ms"}], put=[{"work": "1ms"}])}, [], 20,
@@ -288,7 +297,7 @@ CASES = (settled_cache_keeps_a_large_object, plan_knows_the_large_object, settle
          fault_is_judged_in_its_own_time, plain_mtbf_is_a_mean, range_of_tickets_saves_calls,
          crash_loses_a_range_and_repeats_no_id, load_scales_all_users_or_names_the_others,
          second_kill_takes_a_live_server, estimate_knows_the_large_object, fault_is_judged_by_its_own_effect,
-         fault_of_no_size_is_idle)
+         fault_of_no_size_is_idle, concurrent_calls_fetch_one_range)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))

@@ -50,7 +50,8 @@ assert [(trial["without"], trial["confirms"]) for trial in found["trials"]] == [
 assert "without an answer from api[1]" in " ".join(found["story"])
 lines = why(SYSTEM, 1).splitlines()
 assert max(map(len, lines)) <= 80
-assert len([line for line in lines if not line.startswith(("    ", "  Fix:"))]) <= 8
+assert lines[-2].startswith('Doubt: "slow web[0]" changed nothing')  # web has no work
+assert len([line for line in lines[:-2] if not line.startswith(("    ", "  Fix:"))]) <= 8
 assert 1 <= len([line for line in lines if line.startswith("  Fix:")]) <= 3
 
 (found,) = json.loads(why(LOSSES, 1, "--json"))["explained"]

@@ -101,6 +101,8 @@ TEST(TerminalSummary, SaysSinceWhenAndWhyAPartIsOverloaded) {
                        .arrivals_per_second = 1400,
                        .capacity_per_second = 1000}};
   result.bottleneck = {.overload = result.overloads.front(), .advice = "threads.cores=16"};
+  EXPECT_THAT(answer_of(result).story, testing::Not(HasSubstr("--set")));
+  result.bottleneck->is_proven = true;
   const std::string text = answer_of(result).story;
   EXPECT_THAT(text,
               HasSubstr("Since 20s, when threads.shard[1] slowed down, threads.shard[1].primary is "

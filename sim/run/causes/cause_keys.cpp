@@ -1,0 +1,92 @@
+#include "sim/run/causes/cause_keys.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/model/levers.h"
+
+namespace napkin {
+namespace {
+
+/// The calls with which the caller of a stop may have reached it.
+std::vector<const CallModel*> calls_to(const SystemModel& model, const VictimStop& stop) {
+  std::vector<const CallModel*> calls;
+  if (const ComponentModel* const caller = model.find(stop.caller.component)) {
+    for (const CallModel& call : caller->calls) {
+      if (find_in(call.callees, stop.at.component) != nullptr) {
+        calls.push_back(&call);
+      }
+    }
+  }
+  return calls;
+}
+
+void add_decision_keys(const SystemModel& model, Cause& cause) {
+  const VictimStop& stop = cause.stop;
+  const std::vector<Lever> levers = levers_of(model);
+  for (std::string_view names = stop.keys; !names.empty();) {
+    const std::string end = "." + std::string(take_until(names, " "));
+    for (const Lever& lever : levers) {
+      const bool is_near =
+          lever.component.empty() || lever.component == stop.at.component ||
+          (stop.holdup == Holdup::Kind::kEjection && lever.component == stop.caller.component);
+      if (is_near && lever.key.ends_with(end)) {
+        add_once(cause.keys, CauseKey{lever.key, lever.text(), lever.origin == Origin::kDefault});
+      }
+    }
+  }
+}
+
+/// The timeout that has ended the victim comes first. A longer one would meet the others.
+void add_timeouts(const SystemModel& model, const VictimStop& expired, Cause& cause) {
+  const auto add = [&cause](const Fact<Duration>& timeout) {
+    if (!timeout.key.empty()) {
+      add_once(cause.keys,
+               CauseKey{timeout.key, format_quantity(timeout.value), !timeout.is_written});
+    }
+  };
+  for (const CallModel* const call : calls_to(model, expired)) {
+    if (call->timeout && std::chrono::abs(call->timeout->value - expired.time) < 1us) {
+      add(*call->timeout);
+    }
+  }
+  if (cause.keys.empty() || cause.kind != CauseKind::kTimeout) {
+    return;
+  }
+  for (const VictimStop& stop : cause.victim->stops) {
+    for (const CallModel* const call : calls_to(model, stop)) {
+      if (call->timeout) {
+        add(*call->timeout);
+      }
+    }
+  }
+}
+
+void add_retries(const SystemModel& model, Cause& cause) {
+  for (const VictimStop& stop : cause.victim->stops) {
+    for (const CallModel* const call : calls_to(model, stop)) {
+      if (const auto& retries = call->retries; retries.value > 0 && !retries.key.empty()) {
+        add_once(cause.keys,
+                 CauseKey{retries.key, std::to_string(retries.value), !retries.is_written});
+      }
+    }
+  }
+}
+
+}  // namespace
+
+void add_keys(const SystemModel& model, Cause& cause) {
+  if (Holdup::is_decision(cause.stop.holdup)) {
+    add_decision_keys(model, cause);
+  } else if (cause.kind == CauseKind::kRetries) {
+    add_retries(model, cause);
+  } else if (cause.victim->timed_out) {
+    add_timeouts(model, *cause.victim->timed_out, cause);
+  }
+}
+
+}  // namespace napkin

@@ -1,0 +1,223 @@
+"""decisions.py NAPKIN [CASE...]: a cause names the decision that did the harm, and its keys are the first remedies.
+
+`run` prints only the advice that arithmetic proves. The loads are small, because `why` makes dozens of runs.
+"""
+
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stores"))
+
+from store_cases import answer, check_cases, keys, near, system, users  # noqa: E402
+
+
+def screen(napkin, file, command="run"):
+    """The text of a command in one line."""
+    with tempfile.TemporaryDirectory() as folder:
+        (pathlib.Path(folder) / "x.yaml").write_text(json.dumps(file), encoding="utf-8")
+        done = subprocess.run([napkin, command, "-j1", "-q", "x.yaml"], cwd=folder, capture_output=True,
+                              encoding="utf-8", timeout=120, check=False)
+    assert done.returncode in (0, 1, 3), done.stderr
+    return " ".join(done.stdout.split())
+
+
+def check_screen(napkin, file, *phrases):
+    text = screen(napkin, file)
+    assert all(phrase in text for phrase in phrases) and "--set" not in text, (phrases, text)
+
+
+def explained(napkin, file):
+    """Two replications decide these clear misses, and save most of the time."""
+    return answer(napkin, file, "why -j1 -q --set run.replications=2")["explained"][0]
+
+
+def remedies(found):
+    """Each has its new values by key."""
+    return [{change["key"]: change["to"] for change in one["changes"]} for one in found["remedies"]]
+
+
+def check_why(napkin, file, kind, component, *guilty):
+    """One of the first two remedies changes exactly the guilty keys. Returns its values."""
+    found = explained(napkin, file)
+    assert (found["cause"]["kind"], found["cause"]["component"]) == (kind, component), found["cause"]
+    right = [one for one in remedies(found)[:2] if set(one) == set(guilty)]
+    assert right, (guilty, remedies(found))
+    return [right[0][key] for key in guilty]
+
+
+def seconds(text):
+    number = text.rstrip("abcdefghijklmnopqrstuvwxyz")
+    return float(number) * {"ms": 0.001, "s": 1, "min": 60}[text[len(number):]]
+
+
+def poisson(rate, calls, **more):
+    return users(0, calls, arrivals={"poisson": f"{rate}/s"}, **more)
+
+
+def service(replicas=1, cores=1, **operations):
+    return {"kind": "service", "replicas": replicas, "cores": cores, "on": operations}
+
+
+def cut_over_holds_the_writes(napkin):
+    """The cut-over begins while its target is paused, and cannot end before that has caught up."""
+    file = system({"users": users(5, "db.write", key=keys(100)),
+                   "db": {"kind": "sql", "like": "mysql", "rows": 100, "row_bytes": "1kB"}},
+                  [{"at": "0.5s", "do": "db.reshard", "with": {"shards": 2, "at_least": "2s", "keep": "1s"}},
+                   {"at": "1.2s", "pause": "db.shard[1]", "for": "5s"}], 8, ["failed(write) == 0"])
+    check_screen(napkin, file, "the cut-over of db held the requests")
+    check_why(napkin, file, "fault", "db", "timeline[0].with.lag_max")
+
+
+def broken_route_ejects_all_servers(napkin):
+    """Each preview fails on both servers, and nginx then takes them out for 10s."""
+    front = {"kind": "balancer", "like": "nginx", "to": ["api.list", "api.preview"],
+             "proxy_next_upstream": "error timeout http_502 http_503 http_504"}
+    file = system({"users": users(20, "front.list"), "editors": users(0.5, "front.preview"), "front": front,
+                   "api": service(2, list=[{"work": "3ms"}], preview=[{"fail": "unavailable"}])},
+                  [], 20, ["error_rate(list) < 5%"])
+    check_screen(napkin, file, "ejected api[", "front knew no healthy instance of api")
+    found = explained(napkin, file)
+    assert (found["cause"]["kind"], found["cause"]["decision"]) == ("decision", "ejected"), found["cause"]
+    assert remedies(found) and all(key.startswith("front.eject") for key in remedies(found)[0]), remedies(found)
+
+
+def full_card_leads_to_an_ejection(napkin):
+    """20/s of 900kB are 144Mbps. The callers eject the server of that object, whose pages then fail too."""
+    def cached(size):
+        return [{"call": "objects.get", "timeout": "250ms",
+                 "not_found": [{"call": "db.read"}, {"call": "objects.put", "bytes": size}]}]
+
+    file = system({"readers": users(10, "web.page", key={"uniform": {"low": 1, "high": 20}}, timeout="5s"),
+                   "crowd": users(2, "web.story", key=0, timeout="5s"),
+                   "web": service(page=cached("5kB"), story=cached("900kB")), "db": {"kind": "sql"},
+                   "objects": {"kind": "cache", "like": "memcached", "replicas": 2, "bandwidth": "100Mbps"}},
+                  [{"at": "2s", "set": "crowd.rate", "to": "20/s"}], 8, ["failed(page) == 0"])
+    check_screen(napkin, file, "].network was full", "Callers ejected objects[")
+    bandwidth, = check_why(napkin, file, "resource", "objects", "objects.bandwidth")
+    assert bandwidth.endswith("Gbps") or float(bandwidth.removesuffix("Mbps")) > 144, bandwidth
+
+
+def two_zones_lose_the_majority(napkin):
+    """The first zone has two of three members."""
+    file = system({"users": users(5, "db.write", deadline="2s"), "db": {"kind": "sql", "like": "mongodb"}},
+                  [{"at": "2s", "kill": "ch.zone[0]"}], 30, ["failed(write, after 24s) == 0"],
+                  regions={"ch": {"zones": 2}})
+    check_screen(napkin, file, "db had lost the majority")
+    assert check_why(napkin, file, "fault", "db", "regions.ch.zones") == ["3"]
+
+
+def limiter_that_is_meant_to_be_full_gets_no_advice(napkin):
+    """It passes 60 of 250 free requests a second, and so protects the paying users."""
+    work = [{"work": "10ms"}]
+    file = system({"paying": poisson(100, "api.forecast"), "free": poisson(250, "gate.free_forecast"),
+                   "gate": {"kind": "limiter", "limit": 60, "per": "1s", "burst": 20, "to": ["api.free_forecast"]},
+                   "api": service(2, 2, forecast=work, free_forecast=work)}, [], 20,
+                  ["p95(forecast) < 120ms", "rate(free_forecast) > 55/s"])
+    check_screen(napkin, file, "Both objectives hold", "gate limited the rate of calls from free")
+
+
+def full_server_gets_proven_advice(napkin):
+    """135/s of 10ms keep two cores 68% busy. But they do not help if the next server is then full."""
+    def shop(later):
+        return system({"users": users(135, "web.get"), "web": service(get=[{"work": "10ms"}, {"call": "api.get"}]),
+                       "api": service(get=[{"work": later}])}, [], 10, ["error_rate(get) < 1%"])
+
+    text = screen(napkin, shop("1ms"))
+    assert "--set web.cores=2" in text, text
+    assert answer(napkin, shop("1ms"), "run -j1 -q --set web.cores=2")["expectations"][0]["verdict"] == "met"
+    check_screen(napkin, shop("8ms"), "web is overloaded")
+
+
+def retries_of_two_layers_are_one_remedy(napkin):
+    """First attempts keep `orders` 56% busy. Either layer of retries alone at least doubles that."""
+    place = {"call": "orders.place", "timeout": "1s", "retry": {"retries": 3, "base": "100ms"}}
+    file = system({"users": users(7, "gateway.pay", timeout="5s", retry={"retries": 1}),
+                   "gateway": service(pay=[place]), "orders": service(place=[{"work": "80ms"}])},
+                  [{"at": "3s", "pause": "orders", "for": "4s"}], 35, ["failed(pay, after 20s) == 0"])
+    check_screen(napkin, file, "first attempts alone would fit")
+    assert check_why(napkin, file, "retries", "orders", "users.retry.retries",
+                     "gateway.on.pay[0].retry.retries") == ["0", "0"]
+
+
+def retries_of_a_block_are_attempts(napkin):
+    """First attempts keep the database 50% busy. From the fault on, each request makes five."""
+    block = {"steps": [{"call": "db.write", "timeout": "500ms"}],
+             "retry": {"retries": 4, "backoff": "fixed", "base": "1ms", "jitter": "none"}}
+    file = system({"users": users(4, "api.save", timeout="5s"), "api": service(save=[block]),
+                   "db": {"kind": "sql", "cores": 1, "write": "125ms"}},
+                  [{"at": "1s", "slow": "db", "speed": "20%", "for": "2s"}], 16, ["failed(save, after 12s) == 0"])
+    check_screen(napkin, file, "first attempts alone would fit")
+    result = answer(napkin, file)
+    assert result["bottleneck"]["advice"] == "api.on.save[0].retry.retries=0", result["bottleneck"]
+    api = next(one for one in result["components"] if one["name"] == "api")
+    near(next(one["value"] for one in api["instances"][0]["values"] if one["name"] == "attempts"), 4.5, 0.5)
+    check_why(napkin, file, "retries", "db", "api.on.save[0].retry.retries")
+
+
+def provider(steps, rate, expect):
+    return system({"users": poisson(rate, "web.pay"), "web": service(pay=[{"call": "bank.charge"}]),
+                   "bank": service(charge=steps)}, [], 30, expect)
+
+
+def default_timeouts_of_a_path_are_one_remedy(napkin):
+    """The provider needs 1.5s, and both calls end after 1s."""
+    file = provider([{"wait": "1.5s"}], 10, ["p90(pay) < 3s"])
+    check_screen(napkin, file, "after 1s, the default", "set users.timeout and web.on.pay[0].timeout")
+    for timeout in check_why(napkin, file, "timeout", "bank", "users.timeout", "web.on.pay[0].timeout"):
+        assert seconds(timeout) > 1.5, timeout
+
+
+def default_timeout_is_named_as_a_second_cause(napkin):
+    """The provider fails 1% of the calls, and 0.5% take longer than 1s."""
+    steps = [{"wait": {"p50": "100ms", "p99": "800ms"}},
+             {"branch": [{"share": "1%", "steps": [{"fail": "unavailable"}]}, {"share": "99%"}]}]
+    check_screen(napkin, provider(steps, 100, []), 'bank itself answered "unavailable"', "after 1s, the default")
+
+
+def advice_stays_within_the_range_of_a_product(napkin):
+    """Checks every second would find the dead server in time. An ALB allows no less than 5s."""
+    file = system({"users": users(10, "front.get"), "web": service(2, get=[{"work": "1ms"}]),
+                   "front": {"kind": "balancer", "like": "aws_alb", "to": ["web.get"]}},
+                  [{"at": "3s", "kill": "web[0]", "power_fails": True}], 45, ["error_rate(get, after 6s) < 5%"])
+    found = remedies(explained(napkin, file))
+    assert found and "front.check.every" in found[0], found
+    for one in found:
+        assert seconds(one.get("front.check.every", "30s")) >= 5, one
+        assert seconds(one.get("front.check.timeout", "5s")) >= 2 and int(one.get("front.check.failures", 2)) >= 2, one
+
+
+def single_point_of_failure_needs_a_kill(napkin):
+    """A timeout can outlast a pause. No setting replaces a dead server, and `why` says which ones it has tried."""
+    def lone(verb):
+        return explained(napkin, system({"users": users(5, "db.read"), "db": {"kind": "sql"}},
+                                        [{"at": "1s", verb: "db", "for": "4s"}], 8, ["failed(read) == 0"]))
+
+    paused, killed = lone("pause"), lone("kill")
+    assert paused["cause"]["event"] == "pause db" and not paused["lost_part"], paused
+    assert ["users.timeout"] in [list(one) for one in remedies(paused)[:2]], remedies(paused)
+    assert "db is a single point of failure" in killed["lost_part"], killed
+    assert "such as those of" in killed["no_remedy"], killed
+
+
+def backup_interval_holds_at_any_moment(napkin):
+    """A restore loses up to one interval of 5 writes a second. At the written moment, 4s would lose only 3."""
+    file = system({"users": users(5, "db.write", key=keys(1000)),
+                   "db": {"kind": "sql", "rows": "1k", "row_bytes": "100B", "backup": {"every": "60s"}}},
+                  [{"at": "36.3s", "kill": "db", "for": "500ms"}, {"at": "37s", "do": "db.restore"}], 50,
+                  ["lost(db) < 16"])
+    every, = check_why(napkin, file, "lost_writes", "db", "db.backup.every")
+    assert 5 * seconds(every) < 16, every
+
+
+CASES = (cut_over_holds_the_writes, broken_route_ejects_all_servers, full_card_leads_to_an_ejection,
+         two_zones_lose_the_majority, limiter_that_is_meant_to_be_full_gets_no_advice, full_server_gets_proven_advice,
+         retries_of_two_layers_are_one_remedy, retries_of_a_block_are_attempts,
+         default_timeouts_of_a_path_are_one_remedy, default_timeout_is_named_as_a_second_cause,
+         advice_stays_within_the_range_of_a_product, single_point_of_failure_needs_a_kill,
+         backup_interval_holds_at_any_moment)
+
+if __name__ == "__main__":
+    sys.exit(check_cases(CASES, *sys.argv[1:]))
