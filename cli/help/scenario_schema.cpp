@@ -73,6 +73,30 @@ void share_keys(SchemaJson& definitions) {
   }
 }
 
+/// A setting with the name of a key may have other words for its choices, such as `leastconn`.
+void allow_own_words(const OwnSetting& setting, SchemaJson& keys) {
+  if (!keys.contains(setting.name) || !keys[setting.name].contains("anyOf") ||
+      !keys[setting.name]["anyOf"][0].contains("enum")) {
+    return;
+  }
+  std::vector<std::string> words;
+  for (const NodeEntry& entry : setting.means.entries()) {
+    std::string word;
+    for (const char letter : entry.key) {
+      word += letter == '*'                    ? ".*"
+              : letter == '(' || letter == ')' ? std::string{'[', letter, ']'}
+                                               : std::string{letter};
+    }
+    if (word != ".*") {
+      words.push_back(word);
+    }
+  }
+  if (!words.empty()) {
+    keys[setting.name]["anyOf"].push_back(
+        {{"type", "string"}, {"pattern", fmt::format("^({})$", fmt::join(words, "|"))}});
+  }
+}
+
 /// Allows the own settings of products and libraries. A pattern keeps them out of the completion.
 void allow_own_settings(SchemaJson& definitions) {
   const std::vector<Product> all = joined(products(), libraries());
@@ -82,7 +106,8 @@ void allow_own_settings(SchemaJson& definitions) {
     std::set<std::string> names;
     for (const Product& product : all) {
       if (keys.contains("like") && product.kind == kind) {
-        std::ranges::for_each(product.settings, [&names](const OwnSetting& one) {
+        std::ranges::for_each(product.settings, [&](const OwnSetting& one) {
+          allow_own_words(one, definition["properties"]);
           names.insert(one.name);
           names.insert(one.aliases.begin(), one.aliases.end());
         });

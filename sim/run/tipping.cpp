@@ -20,9 +20,14 @@ bool has_state(const RunResult& run, EpisodeState state) {
   return find_in(run.episodes, state, &Episode::state) != nullptr;
 }
 
+/// A system that flaps is fine for a while between its outages, and a run may end then.
 bool recovers(const RunResult& run) {
-  return run.overloads.empty() && std::ranges::all_of(run.episodes, [](const Episode& one) {
-           return one.state == EpisodeState::kEnded;
+  const Time calm_from = run.duration - run.duration / 10;
+  constexpr double kFailedMax = 0.01;
+  return run.overloads.empty() &&
+         std::ranges::all_of(run.episodes, [calm_from](const Episode& one) {
+           return one.state == EpisodeState::kEnded && one.until <= calm_from &&
+                  one.failed_share_after < kFailedMax;
          });
 }
 

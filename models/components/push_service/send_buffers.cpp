@@ -10,7 +10,8 @@ namespace napkin::components {
 bool SendBuffers::has_room(const Request& message) {
   const auto found = buffers_.find(message.user);
   if (!options_.size || found == buffers_.end() || found->second.held.empty() ||
-      found->second.bytes + message.bytes <= *options_.size) {
+      found->second.bytes + found->second.bytes_on_way(kernel_.now()) + message.bytes <=
+          *options_.size) {
     return true;
   }
   found->second.was_full = true;
@@ -43,6 +44,7 @@ void SendBuffers::send_due(std::uint64_t user, Buffer& buffer) {
     const Request message = std::move(buffer.held.front());
     buffer.held.pop_front();
     buffer.bytes -= message.bytes;
+    buffer.last_bytes = message.bytes;
     const double takes_ns = options_.size && options_.bandwidth_bps > 0
                                 ? 8e9 * message.bytes / options_.bandwidth_bps
                                 : 0;

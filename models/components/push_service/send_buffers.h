@@ -61,13 +61,18 @@ class SendBuffers {
  private:
   struct Buffer {
     std::deque<Request> held{};
-    std::int64_t bytes = 0;  // of these
-    Time filled_from{0};     // when it was last empty
-    Time read_at{0};         // the last message that has left
+    std::int64_t bytes = 0;       // of these
+    Time filled_from{0};          // when it was last empty
+    Time read_at{0};              // the last message that has left
+    std::int64_t last_bytes = 0;  // of that one, which keeps its room until then
     bool is_stalled = false;
     bool is_closed = false;
     bool was_full = false;  // so a process may wait for `room`
     Signal room{};
+
+    [[nodiscard]] std::int64_t bytes_on_way(Time now) const {
+      return read_at > now ? last_bytes : 0;
+    }
   };
 
   using Turn = std::pair<Time, std::uint64_t>;

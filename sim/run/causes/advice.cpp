@@ -258,6 +258,9 @@ bool is_proven(const SystemModel& model,
       (full.resource->role == ResourceRole::kHeld && !found.resource.starts_with("connections"))) {
     return false;
   }
+  if (full.resource->role == ResourceRole::kWorking && own->load < 1) {
+    return false;  // a run does not show the demand on it apart from the reactions of callers
+  }
   const bool adds_instances = !found.advice.starts_with(full.resource->key.path + "=");
   // A peak or a fault raises the demand above that of the start, perhaps for the others too.
   const double peak = std::max(found.overload->load / own->load, 1.0);

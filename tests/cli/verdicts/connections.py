@@ -218,10 +218,11 @@ def slow_device_fills_its_buffer(napkin):
              "connections(sockets) > 0"])))
 
     assert viewer()[2] > 15e9  # the message of second 20 arrives at 40s
-    for rule, sent, connected in (("drop", 4, 1), ("block", 2, 1), ("close", 4, 0)):
+    # Closing discards the buffer. It is full after 1.75s, when the message of 0.75s is on its way, and arrives at 2s.
+    for rule, sent, connected, age in (("drop", 4, 1, 4 * 0.5), ("block", 2, 1, 4 * 0.5), ("close", 4, 0, 1.25)):
         rate, delivered, oldest, least = viewer(send_buffer="20kB", when_full=rule)
         near(rate, sent, 0.1)
-        near(oldest / 1e9, 4 * 0.5, 0.55)
+        near(oldest / 1e9, age, 0.55 if connected else 0.05)
         assert least == connected and (abs(delivered - 2) <= 0.2 if connected else delivered < 2), (rule, delivered)
 
 
