@@ -33,7 +33,7 @@ bool is_dead_during(const std::string& server, const Fault& fault, const Scenari
     return length ? add_saturating(at, *length) : kTimeMax;
   };
   return std::ranges::any_of(plan.keys.timeline, [&](const TimelineEntry& entry) {
-    const std::optional<Address> killed = parse_address(entry.verb->target());
+    const Parsed<Address> killed = parse_address(entry.verb->target());
     return entry.kind->name() == "kill" && entry.when.at && killed && matches(*killed, server) &&
            *entry.when.at < end_of(fault.at, fault.length) &&
            fault.at < end_of(*entry.when.at, entry.when.lasting);
