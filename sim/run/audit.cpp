@@ -59,9 +59,9 @@ void check_station(
     const Station& station, Time since, Time now, Invariant& little, Invariant& capacity) {
   const Int128 inside = station.busy().integral(now) + station.queue().integral(now);
   little.check(nearly_equal(inside, station.time_spent(now)), station.name());
-  if (station.servers() != Station::kUnbounded) {
+  if (station.servers_ever() != Station::kUnbounded) {
     capacity.check(
-        station.busy().integral(now) <= Int128{station.servers()} * (now - since).count(),
+        station.busy().integral(now) <= Int128{station.servers_ever()} * (now - since).count(),
         station.name());
   }
 }

@@ -18,6 +18,7 @@ QueueStation::QueueStation(Kernel& kernel, std::string name, const Options& opti
 
 bool QueueStation::set_servers(std::int64_t servers) {
   NAPKIN_ASSERT(servers >= 1);
+  servers_before_ = servers_ever();
   options_.servers = servers;
   options_.servers_max = servers;
   start_waiting(servers);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>     // int64_t
 #include <functional>  // greater
 #include <map>         // map
@@ -38,6 +39,10 @@ class QueueStation final : public Station {
 
   [[nodiscard]] std::int64_t servers() const override { return options_.servers_max; }
 
+  [[nodiscard]] std::int64_t servers_ever() const override {
+    return std::max(servers_before_, servers());
+  }
+
   /// Changes the number of servers. More: those waiting move up at once. Fewer: jobs in service
   /// end first.
   bool set_servers(std::int64_t servers) override;
@@ -63,6 +68,7 @@ class QueueStation final : public Station {
   [[nodiscard]] std::int64_t waiting_now() const { return in_line(); }
 
   Options options_;
+  std::int64_t servers_before_ = 0;  // the most before the last change
   JobList in_service_;
   /// Waiting jobs, the most urgent first; a single line unless the order is by priority or by work.
   /// Empty lines stay, so that a steady load allocates nothing. When ordered by work, nearly every

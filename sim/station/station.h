@@ -75,6 +75,9 @@ class Station {
   /// Servers that can be busy at once; kUnbounded for a station where no job waits.
   [[nodiscard]] virtual std::int64_t servers() const = 0;
 
+  /// The most servers that the station has had.
+  [[nodiscard]] virtual std::int64_t servers_ever() const { return servers(); }
+
   /// Changes the number of servers. Returns false if the station does not support this. Requires:
   /// servers >= 1.
   virtual bool set_servers(std::int64_t) { return false; }
