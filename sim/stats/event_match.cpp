@@ -14,6 +14,9 @@ namespace {
 /// A resharding or a deployment lasts until its last step.
 nanoseconds end_of_change(const RunResult& result, const TimelineEvent& event) {
   using enum DecisionType;
+  if (event.outcome.state == EventState::kUnderWay) {
+    return result.duration;
+  }
   nanoseconds next = result.duration;
   for (const TimelineEvent& other : result.timeline) {
     if (other.verb.is_planned && other.since > event.since &&
@@ -21,7 +24,7 @@ nanoseconds end_of_change(const RunResult& result, const TimelineEvent& event) {
       next = std::min(next, other.since);
     }
   }
-  nanoseconds end = event.outcome.state == EventState::kUnderWay ? next : event.since;
+  nanoseconds end = event.since;
   for (const ComponentDecision& step : result.decisions) {
     const bool is_step = step.type == kPhaseBegun || step.type == kRolledOut ||
                          step.type == kRingChanged || step.type == kHandedOver ||

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/random/math.h"
+#include "sim/stats/event_match.h"
 
 namespace napkin {
 
@@ -29,6 +30,7 @@ struct ServedWindow {
   double longest_ns = 0;
   SpanSeries::Span harm{};  ///< of its failed and slow requests
   double weight = 1;        ///< of its requests, if they are estimates
+  double harm_weight = 1;   ///< the same of its harmed requests
   bool is_harmed = false;   ///< it has harm, in a period with more harm than chance explains
 
   [[nodiscard]] double harmed() const { return failed + slow; }
@@ -49,6 +51,17 @@ void add_times(const OperationResult& operation,
   if (window.harm.empty()) {
     window.harm = {window.since, window.until};
   }
+}
+
+/// True if the harm has come during an event, with no jump since its start. Such requests were all
+/// simulated, even if the rest of their window is an estimate.
+bool is_counted_exactly(const RunResult& result, const SpanSeries::Span& harm) {
+  constexpr std::chrono::seconds kAftermath{2};
+  return std::ranges::any_of(result.timeline, [&](const TimelineEvent& event) {
+    return event.happened && event.since <= harm.until && event.since - kAftermath <= harm.since &&
+           harm.until <= end_of(result, event) + kAftermath &&
+           result.skipping.weight_in(event.since, harm.until) == 1;
+  });
 }
 
 /// Slow requests that are still open count in a last window.
@@ -90,7 +103,10 @@ std::vector<ServedWindow> windows_after(const RunResult& result,
                          .slow = static_cast<double>(slow),
                          .has_waiting = waiting > 0});
       add_times(operation, since, width, windows.back());
-      windows.back().weight = result.skipping.weight_in(since, until);
+      ServedWindow& window = windows.back();
+      window.weight = result.skipping.weight_in(since, until);
+      window.harm_weight =
+          window.weight > 1 && is_counted_exactly(result, window.harm) ? 1 : window.weight;
     }
   }
   if (const double open = count_slow(operation.open, usual.slow_after_ns); open > 0) {
@@ -123,7 +139,7 @@ void mark_harmed_windows(std::span<ServedWindow> windows, const UsualService& us
     double harmed = 0;
     double expected = 0;
     for (std::size_t last = begin; windows[begin].harmed() > 0 && last < windows.size(); ++last) {
-      harmed += windows[last].harmed() / windows[last].weight;
+      harmed += windows[last].harmed() / windows[last].harm_weight;
       expected += share * windows[last].ended / windows[last].weight;
       if (windows[last].harmed() == 0 || harmed <= expected) {
         continue;

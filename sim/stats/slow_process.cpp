@@ -11,11 +11,11 @@ namespace napkin {
 
 std::string_view to_string(PhaseType type) {
   constexpr std::string_view kTexts[] = {
-      "credits_end",    "allowance_ends", "memory_fills",  "waits_end",     "collection",
-      "engine_writes",  "cache_fades",    "write_back",    "rare_request",  "timer",
-      "scaling",        "repeated_event", "change_ends",   "fault_ends",    "reaction",
-      "answers_expire", "level_grows",    "slow_requests", "own_algorithm", "script_threshold",
-      "overload"};
+      "credits_end",      "allowance_ends", "memory_fills",  "waits_end",     "collection",
+      "engine_writes",    "cache_fades",    "write_back",    "rare_request",  "timer",
+      "scaling",          "repeated_event", "change_ends",   "fault_ends",    "reaction",
+      "answers_expire",   "level_grows",    "slow_requests", "backlog_grows", "own_algorithm",
+      "script_threshold", "overload"};
   static_assert(std::size(kTexts) == static_cast<std::size_t>(PhaseType::kOverload) + 1);
   return kTexts[static_cast<std::size_t>(type)];
 }

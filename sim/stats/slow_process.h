@@ -33,6 +33,7 @@ enum class PhaseType : std::uint8_t {
   kAnswersExpire,
   kLevelGrows,
   kSlowRequests,
+  kBacklogGrows,     ///< A resource is so busy that only a long run shows whether it keeps up.
   kOwnAlgorithm,     ///< A user's algorithm may act at any time.
   kScriptThreshold,  ///< A counter or the clock reaches a number of a script.
   kOverload,         ///< The arithmetic finds too little capacity.

@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <span>
 
 #include "sim/base/ranges.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/cache_states.h"
+#include "sim/run/stability.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {
@@ -181,12 +184,52 @@ void add_slow_requests(const RunResult& result, SlowProcesses& all) {
   }
 }
 
+/// The last quarter of the run, with its mean use.
+ResourceWindow last_quarter_of(const ResourceResult& resource) {
+  const std::size_t count = resource.windows.size() / 4;
+  ResourceWindow sum;
+  for (const ResourceWindow& window : std::span(resource.windows).last(count)) {
+    sum.use += window.use / static_cast<float>(count);
+    sum.arrived += window.arrived;
+    sum.served += window.served;
+    sum.refused += window.refused;
+  }
+  return sum;
+}
+
+/// A resource that hardly idles at the end may be overloaded by so little that the noise of this
+/// run hides it. That is unlikely while it works off a backlog, and impossible if all users wait
+/// for their replies.
+void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all) {
+  if (!result.overloads.empty() || expects_overload(plan) ||
+      std::ranges::all_of(result.operations, &OperationResult::closed_loop)) {
+    return;
+  }
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        const ResourceWindow end = last_quarter_of(resource);
+        const auto use = static_cast<double>(end.use);
+        if (use > kBusyMost && end.refused == 0 && resource.queue_maximum > resource.capacity) {
+          all.add({.type = PhaseType::kBacklogGrows,
+                   .subject = component.name,
+                   .next_phase = 2 * result.duration,
+                   .is_likely_harmless = use < kAlwaysBusy || end.arrived < end.served,
+                   .is_open_ended = true});
+        }
+      }
+    }
+  }
+}
+
 /// False if the run may have drawn on a stock faster than the system will later, so that the end of
 /// the stock is not certain.
 bool has_lasting_rates(const ScenarioPlan& plan, const RunResult& result) {
-  const auto varies = [](const ScenarioPlan::Part& part) {
+  const bool repeats = repeating_day(plan, result) > 0s;
+  const auto varies = [repeats](const ScenarioPlan::Part& part) {
     const std::optional<LoadShape>& load = part.plan.profile.load;
-    return load && (load->is_recorded || !load->curve.empty() || !load->spikes.empty());
+    return load &&
+           (load->is_recorded || (!load->curve.empty() && !repeats) || !load->spikes.empty());
   };
   const auto passes = [](const TimelineEvent& one) { return one.verb.is_planned || one.until; };
   return std::ranges::none_of(plan.parts, varies) &&
@@ -196,6 +239,35 @@ bool has_lasting_rates(const ScenarioPlan& plan, const RunResult& result) {
 }
 
 }  // namespace
+
+Duration repeating_day(const ScenarioPlan& plan, const RunResult& result) {
+  Duration day{0};
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    if (!load) {
+      continue;
+    }
+    const bool is_covered = load->curve.empty() || (load->day > 0s && load->day <= result.duration);
+    const auto comes_later = [&result](const auto& one) { return one.at >= result.duration; };
+    if (!is_covered || load->is_recorded || std::ranges::any_of(load->spikes, comes_later)) {
+      return Duration{0};
+    }
+    day = std::max(day, load->day);
+  }
+  // Changes that are undone may be a schedule for the day, which the next day would lack.
+  std::set<std::string> changed;
+  for (const TimelineEvent& event : result.timeline) {
+    if (!event.verb.is_planned || !event.happened || event.target.empty()) {
+      continue;
+    }
+    const TimelineEntry& entry = plan.keys.timeline.at(event.entry);
+    if (!entry.when.every && !entry.verb->leaves_no_change() &&
+        (event.until || !changed.insert(event.target).second)) {
+      return Duration{0};
+    }
+  }
+  return day;
+}
 
 void add_planned_cycles(const ScenarioPlan& plan, SlowProcesses& all) {
   add_rare_requests(plan, all);
@@ -228,6 +300,7 @@ std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResul
   add_cache_phases(plan, result, unmoved);
   add_on_calendar(unmoved, skipped, all);
   add_slow_requests(result, all);
+  add_backlogs(plan, result, all);
   add_script_phases(plan, result, all);
   add_timeline_phases(plan, result, all);
   add_calculated_overloads(plan, result, all);

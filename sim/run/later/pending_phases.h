@@ -15,6 +15,10 @@ namespace napkin {
 [[nodiscard]] std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan,
                                                       const RunResult& result);
 
+/// The length of the day, if the run has covered a whole day of each load that varies, and the next
+/// day would be like it. Else 0.
+[[nodiscard]] Duration repeating_day(const ScenarioPlan& plan, const RunResult& result);
+
 /// Adds the ends of the events of the timeline, their repetitions, and the reactions to them.
 void add_timeline_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all);
 

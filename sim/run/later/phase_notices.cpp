@@ -11,6 +11,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
+#include "sim/run/later/later_servers.h"
 
 namespace napkin {
 
@@ -45,10 +46,10 @@ constexpr PhaseWords kPhaseWords[] = {
     {PhaseType::kRareRequest, "{subject} calls {detail} within {time}"},
     {PhaseType::kTimer, "{detail} acts after {time}"},
     {PhaseType::kScaling, "{subject} changes {detail} after {time}"},
-    {PhaseType::kRepeatedEvent, "{detail} happens again at {time}"},
-    {PhaseType::kChangeEnds, "{detail} goes on until {time}", NoticeCode::kUnfinished},
-    {PhaseType::kFaultEnds, "{detail} ends at {time}"},
-    {PhaseType::kReaction, "the system reacts to {detail} until {time}"},
+    {PhaseType::kRepeatedEvent, "\"{detail}\" happens again at {time}"},
+    {PhaseType::kChangeEnds, "\"{detail}\" goes on until {time}", NoticeCode::kUnfinished},
+    {PhaseType::kFaultEnds, "\"{detail}\" ends at {time}"},
+    {PhaseType::kReaction, "the system reacts to \"{detail}\" until {time}"},
     {PhaseType::kAnswersExpire,
      "the cached answers of {subject} expire during the fault, after {time}",
      NoticeCode::kLaterPhase,
@@ -61,6 +62,7 @@ constexpr PhaseWords kPhaseWords[] = {
      "the slowest requests of {subject} take longer than the run",
      NoticeCode::kLaterPhase,
      NoticeCode::kCutOff},
+    {PhaseType::kBacklogGrows, "{subject} hardly idles any more, so its backlog may keep growing"},
     {PhaseType::kOwnAlgorithm, "the algorithm of {subject} may have changed its behaviour"},
     {PhaseType::kScriptThreshold,
      "a counter or timer in the script of {subject} may reach {detail} after {time}"},
@@ -138,7 +140,9 @@ Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const 
   }
   std::string pattern = "it holds for the first {written}, but not for long: ";
   if (miss.cause) {
-    pattern += std::string(words_of(*miss.cause).clause) + ", and ";
+    const bool has_no_end = miss.cause->type == PhaseType::kChangeEnds && miss.cause->is_open_ended;
+    pattern += has_no_end ? "\"{detail}\" goes on" : words_of(*miss.cause).clause;
+    pattern += ", and ";
   }
   if (miss.overload) {
     values.emplace_back("overloaded", miss.overload->address);
@@ -172,9 +176,12 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
     clause = "{subject} is still losing the objects of its start";
     hint = "; warm: settled starts in its steady state";
   }
+  if (process.type == PhaseType::kOverload && is_still_changing(written, process.subject)) {
+    hint = "; napkin plan --move tests the whole change";
+  }
   if (process.type == PhaseType::kChangeEnds) {
     const auto* const event = find_in(written.timeline, process.detail, &TimelineEvent::text);
-    clause = process.is_open_ended ? "{detail} has not ended" : clause;
+    clause = process.is_open_ended ? "\"{detail}\" has not ended" : clause;
     hint = process.is_open_ended ? "" : "; napkin plan --move tests its cut-over";
     if (!process.objective.empty()) {
       clause = "the new replica of {subject} never catches up with the writes";

@@ -56,7 +56,8 @@ class PhaseFollower {
     later_.claims.clear();
     later_.until.reset();
     later_.keys.run.trace = false;
-    later_.load_stays_from = written.duration;
+    period_ = repeating_day(plan, written);
+    later_.load_stays_from = period_ > 0s ? kTimeMax : written.duration;
     const auto most = static_cast<std::int64_t>(effort);
     later_.keys.run.budget.events = std::min(later_.keys.run.budget.events.value_or(most), most);
     for (TimelineEntry& entry : later_.keys.timeline) {
@@ -298,12 +299,17 @@ class PhaseFollower {
            is_beyond_limit(stretch.expectations.at(watched.whole));
   }
 
-  /// The cause is the last suspicious process that had acted by then.
+  /// The cause is the last suspicious process that had acted by then. A backlog that has begun
+  /// after the written end is only a symptom.
   [[nodiscard]] LaterMiss miss_of(const RunResult& stretch,
                                   const Watched& watched,
                                   std::size_t copy) const {
-    const auto rank = [&stretch](const SlowProcess& one) {
-      return std::tuple(!one.is_likely_harmless,
+    const auto rank = [&](const SlowProcess& one) {
+      const bool is_symptom =
+          one.type == PhaseType::kBacklogGrows &&
+          find_in(written_.slow_processes, one.type, &SlowProcess::type) == nullptr;
+      return std::tuple(!is_symptom,
+                        !one.is_likely_harmless,
                         one.type != PhaseType::kOverload,
                         one.period > 0s || one.next_phase + 1s < stretch.duration,
                         one.next_phase);

@@ -68,6 +68,87 @@ expect: [lag(db) < 30s]
         self.assertIn("never catches up", self.checked(3, store, effort="0")["objectives"][0]["reason"])
         self.checked(0, store, "db.apply=1ms", effort="0")
 
+    def test_a_day_repeats_and_spends_the_credits(self):  # 12/s x 100 ms need 1.2 cores; two machines earn 0.8
+        burstable = """
+machines: {box: {type: t4g.small, count: 2}}
+components:
+  users: {kind: clients, arrivals: {daily: {average: 12/s}}, calls: web.view, timeout: 3s}
+  web: {kind: service, machine: box, replicas: 2, on: {view: [{work: 100ms}]}}
+run: {duration: 24h, replications: 1, skip_quiet: true}
+expect: [error_rate(view) < 0.1%]
+"""
+        facts = self.facts(self.checked(3, burstable))
+        self.assertEqual(facts["phase"], "credits_end")
+        self.assertIn("figure", facts)  # a run has shown the miss
+        self.checked(0, burstable, "users.arrivals.daily.average=6/s")
+
+    def test_an_overload_by_half_a_percent_is_followed(self):  # after the kill, two servers serve 200/s
+        tight = """
+components:
+  users: {kind: clients, arrivals: {poisson: 201/s}, calls: front.view, timeout: 3s}
+  front: {like: nginx, backups: 1, to: [web.view]}
+  web: {kind: service, replicas: 4, cores: 1, on: {view: [{work: 10ms}]}}
+timeline: [{at: 30s, kill: "web[0]"}]
+run: {warm_up: 5s, duration: 60s}
+expect: [error_rate(view) < 1%]
+"""
+        self.assertIn("not for long", self.checked(3, tight)["objectives"][0]["reason"])
+        self.checked(0, tight, "users.arrivals.poisson=185/s")
+
+    def test_the_mean_rate_of_a_quota_is_no_capacity_of_an_empty_cache(self):  # 1,000 misses fit into 100k a day
+        cached = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, key: {uniform: {low: 0, high: 999}}, calls: web.view}
+  web:
+    kind: service
+    cores: 1
+    on: {view: [{work: 20ms}, {call: cache.get, not_found: [{call: quota.pass}, {call: cache.put}]}]}
+  cache: {kind: cache, ttl: 30min}
+  quota: {kind: limiter, algorithm: fixed_window, limit: 100k, per: 1d}
+run: {duration: 30s}
+expect: [error_rate(view) < 1%]
+"""
+        self.assertIn("above 1.2/s uses quota.limit up faster", self.napkin(0, "plan --max load --effort 0", cached))
+
+    def test_a_roll_to_fewer_cores_passes_the_audit_and_misses(self):  # 100/s x 15 ms need 1.5 cores
+        store = """
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: db.read}
+  db: {kind: sql, replicas: 2, cores: 8, read: 15ms}
+timeline: [{at: 100s, do: db.roll, with: {cores: 1}}]
+run: {duration: 140s}
+expect: [p99(read) < 200ms]
+"""
+        self.assertNotIn("AUDIT", self.napkin(1, "run", store))
+
+    def test_a_roll_that_waits_for_a_copy_is_not_complete(self):
+        store = """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: db.read}
+  db: {like: patroni, replicas: 3, cores: 8, read: 30ms, copy_rate: 50MB/s}
+planning: {data: {db: {size: 4TB}}}
+timeline:
+  - {at: 10s, do: db.roll, with: {start_up: 2min, cores: 1}}
+  - {at: 20s, add: {to: db, replicas: 1}}
+run: {duration: 60s}
+expect: [p99(read) < 200ms, lag(db) < 1h]
+"""
+        text = self.napkin(3, "run", store)
+        self.assertNotIn("was complete", text)
+        self.assertIn("napkin plan --move tests the whole change", text)
+        self.assertNotIn("pg_basebackup", text)  # the timeline has ordered this copy
+
+    def test_a_switchover_in_a_run_that_skips_time_has_its_outage(self):
+        store = """
+components:
+  users: {kind: clients, arrivals: {poisson: 80/s}, calls: db.read, timeout: 1s}
+  db: {like: patroni, replicas: 2}
+timeline: [{at: 1h, do: db.switch_over}]
+run: {duration: 12h, skip_quiet: true}
+expect: [error_rate(read) < 1%]
+"""
+        self.assertRegex(self.napkin(0, "run", store), r"told to switch over\. For [\d.]+m?s, \d+ read requests failed")
+
     def test_a_script_that_has_scaled_is_followed_to_its_next_step(self):  # 2 replicas serve 20/s of 22/s, after 20 min
         saver = """
 components:
