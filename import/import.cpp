@@ -125,7 +125,8 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
   const EvidenceKeys evidence = evidence_of(requests, facts, model, check);
   if (evidence.differs) {
     verdict.emplace_back(
-        "plan names no capacity from a model that misses its traces. Check the facts.");
+        "napkin plan cannot tell the capacity from a model that misses its traces. Check the "
+        "facts.");
   }
   for (const OpenWait& wait : open_waits(requests, facts, model, rate_of(requests, facts))) {
     verdict.push_back(fmt::format(
@@ -151,7 +152,7 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
                             paragraphs_of(verdict))};
   if (const std::vector<std::string> open = open_questions(facts, requests); !open.empty()) {
     imported.questions = facts_file_text(facts, requests);
-    imported.report += "\nplan names no capacity without these facts:\n";
+    imported.report += "\nnapkin plan cannot tell the capacity without these facts:\n";
     for (const std::string& question : open) {
       imported.report += "  " + wrap(question, 80, 4, 2) + "\n";
     }

@@ -118,7 +118,8 @@ std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan, double
                                                       first_full(later.with_misses(misses), 1));
         !full.empty()) {
       const auto [resource, times] = std::ranges::min(full, {}, &FullResource::times);
-      limits.push_back({name, resource.name, load * times});
+      limits.push_back(
+          {name, resource.name, load * times, resource.rejects && resource.resource == "limit"});
     }
   }
   std::ranges::sort(

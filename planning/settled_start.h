@@ -27,6 +27,7 @@ struct EmptyCacheLimit {
   std::string cache;
   std::string resource;
   double load = 0;
+  bool is_allowance = false;  ///< of a limiter, which may last until the cache is full
 };
 
 /// One for each cache, the lowest first. `load` is that of the plan.

@@ -79,11 +79,11 @@ std::string met_text(const RunResult& result, const std::string& suffering) {
 
 std::string_view words_for(TimeCause cause) {
   static constexpr std::string_view kTexts[] = {"waiting for",
-                                                "work of",
+                                                "work at",
                                                 "network",
                                                 "failed attempts at",
                                                 "timeouts of",
-                                                "delays at",
+                                                "in wait steps of",
                                                 "unexplained at"};
   return kTexts[static_cast<std::size_t>(cause)];
 }
@@ -110,7 +110,7 @@ std::string zone_default_text(const RunResult& result, const TimeSpent& spent) {
              : "";
 }
 
-/// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network."
+/// "At p99, edit takes about 46ms: 43% waiting for rows, 25% work at rows, 4% network."
 std::string time_text(const RunResult& result) {
   const OperationResult* const operation = operation_in_question(result);
   if (operation == nullptr) {
@@ -151,8 +151,8 @@ std::string time_text(const RunResult& result) {
     }
   }
   const std::string subject =
-      operation->name + " takes " + duration(two_digits(spent->nanoseconds));
-  return fmt::format("Near p{:.6g}, {}: {}{}.{}",
+      operation->name + " takes about " + duration(two_digits(spent->nanoseconds));
+  return fmt::format("At p{:.6g}, {}: {}{}.{}",
                      100 * quantile,
                      subject,
                      list,
@@ -289,7 +289,7 @@ Answer answer_of(const RunResult& result) {
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
   } else if (verdict == Verdict::kMissed) {
     answer = {"MISSED", Colour::kRed, value_and_limit_text(*objectives.front()), {}, {}};
-    answer.headline += is_one_sample(result) ? " This is one run." : "";
+    answer.headline += is_one_sample(result) ? " This is one run; other seeds may differ." : "";
   } else if (verdict == Verdict::kInconclusive) {
     const ExpectationResult& first = *objectives.front();
     answer = {"INCONCLUSIVE",

@@ -71,15 +71,17 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
   const auto* const resource =
       instance == nullptr ? nullptr
                           : find_in(instance->resources, limit.resource, &ResourceResult::name);
+  std::string name = resource_text(result, limit.address, limit.resource);
+  name = name == limit.address ? role_of(result, name) : name;
   if (const std::optional<Phase> full =
           resource == nullptr ? std::nullopt : hidden_phase(*resource)) {
     return fmt::format("The busiest part is {}: it was full from {} to {}.",
-                       resource_text(result, limit.address, limit.resource),
+                       name,
                        moment_text(full->since),
                        moment_text(std::min(full->until, result.duration)));
   }
   std::string text = fmt::format("The busiest part is {}, {} busy{}",
-                                 resource_text(result, limit.address, limit.resource),
+                                 name,
                                  whole_percent(limit.level),
                                  result.steady ? "" : " at its peak");
   // A system that misses an objective has no headroom to promise.
@@ -123,7 +125,7 @@ std::string abandoned_text(const RunResult& result) {
         find_in(result.values, "abandoned(" + component.name + ")", &NamedValue::name);
     if (has_failures && share != nullptr && share->value > most) {
       most = share->value;
-      text = fmt::format(" {} of the answers of {} come after the caller has left.",
+      text = fmt::format(" {} of the answers of {} are wasted: the caller has already timed out.",
                          whole_percent(most),
                          component.name);
     }
@@ -151,7 +153,7 @@ std::string overload_text(const RunResult& result, const Overload& overload) {
   return fmt::format("{}, {}{} is overloaded: it receives {} but can serve {}.",
                      since,
                      resource_text(result, overload.address, overload.resource),
-                     overload.alike > 0 ? fmt::format(" (and {} more)", overload.alike) : "",
+                     overload.alike > 0 ? fmt::format(" (like {} more)", overload.alike) : "",
                      with_unit(overload.arrivals_per_second, "1/s"),
                      with_unit(overload.capacity_per_second, "1/s"));
 }

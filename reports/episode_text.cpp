@@ -90,9 +90,9 @@ std::string harm_clause(Episode episode) {
   const double rest = is_failing ? episode.slow : episode.failed;
   const auto verb = [&limit](bool fails) { return fails ? "failed" : "took over " + limit; };
   return fmt::format(
-      "{} {} request{} {}{}",
+      "{} {}request{} {}{}",
       rough_count(episode.harmed() - rest),
-      episode.operation,
+      episode.operation == "request" ? "" : episode.operation + " ",
       episode.harmed() - rest > 1 ? "s" : "",
       verb(is_failing),
       rest < 1 ? "" : fmt::format(", and {} {}", rough_count(rest), verb(!is_failing)));

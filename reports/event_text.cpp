@@ -24,7 +24,7 @@ struct Telling {
 
 /// A story that is too long keeps the first ones.
 constexpr Telling kTellings[] = {
-    {DecisionType::kPromoted, "{0} was promoted", "fail_over_after promotion_takes"},
+    {DecisionType::kPromoted, "{0} was promoted to primary", "fail_over_after promotion_takes"},
     {DecisionType::kHandedOver, "{0} had handed over", "promotion_takes discovery_takes"},
     {DecisionType::kRefusedWrites, "{0} refused writes, because too few copies were in sync"},
     {DecisionType::kBeganFullCopy, "{0} needed a copy of all data", "copy_after copy_rate"},
@@ -40,7 +40,7 @@ constexpr Telling kTellings[] = {
     {DecisionType::kDroppedOldest, "{1} began to drop its oldest messages", "length"},
     {DecisionType::kExpiredMessage, "{1} began to drop waiting messages", "retention"},
     {DecisionType::kFailedOpen, "{1} failed open, to all its instances"},
-    {DecisionType::kEjected, "callers ejected {0}"},
+    {DecisionType::kEjected, "callers stopped using {0}"},
     {DecisionType::kRebalanced, "{1} rebalanced its consumers", "session_timeout"},
     {DecisionType::kBreakerOpened, "a breaker of {0} opened"},
     {DecisionType::kReplaced, "{0} was replaced"},
@@ -58,8 +58,8 @@ constexpr Telling kTellings[] = {
     {DecisionType::kRetiredConnection, "a connection to {0} reached its max_age"},
     {DecisionType::kSuspected, "{0} was taken for dead"}};
 
-/// " (default fail_over_after = 5s)" or " (patroni: fail_over_after = 30s)", for the keys that
-/// timed a decision and that the scenario leaves out.
+/// " (with the default fail_over_after = 5s)" or " (with patroni's fail_over_after = 30s)",
+/// for the keys that timed a decision and that the scenario leaves out.
 std::string default_text(const RunResult& result,
                          const std::string& component,
                          std::string_view keys) {
@@ -72,9 +72,11 @@ std::string default_text(const RunResult& result,
     });
     if (found != result.defaults.end()) {
       const std::string setting =
-          found->value.starts_with('{') ? "a random " + key : key + " = " + found->value;
-      const std::string origin = found->product.empty() ? "default" : found->product + ":";
-      text += text.empty() ? fmt::format(" ({} {}", origin, setting) : fmt::format(", {}", setting);
+          (found->value.starts_with('{') ? "random " + key : key + " = " + found->value) +
+          (key == "fail_over_after" ? " from the last heartbeat" : "");
+      const std::string origin = found->product.empty() ? "the default" : found->product + "'s";
+      text += text.empty() ? fmt::format(" (with {} {}", origin, setting)
+                           : fmt::format(", {}", setting);
     }
   }
   return text.empty() ? text : text + ")";

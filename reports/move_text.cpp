@@ -30,8 +30,8 @@ std::string held_text(const RunResult& result, const std::string& name, const Da
 std::string forecast_text(const RunResult& result, const std::string& name, const DataMove& move) {
   const char* const goal = move.kind == MoveKind::kResharding     ? "the writes switch"
                            : move.kind == MoveKind::kRingChange   ? "the new ring takes over"
-                           : move.kind == MoveKind::kReassignment ? "the partitions have moved"
-                                                                  : "the replica is ready";
+                           : move.kind == MoveKind::kReassignment ? "all partitions will have moved"
+                                                                  : "the replica will be ready";
   const double left = move.seconds_left(result.duration);
   const std::string progress =
       move.copied() < move.bytes()
@@ -130,7 +130,7 @@ std::string outrun_text(MoveKind kind, double write_load) {
       100 * write_load,
       kind != MoveKind::kReplicaCopy
           ? "the rate of the copy"
-          : "the speed at which the replica gets and applies them; check its line and apply");
+          : "the speed at which the replica can receive and apply them (see its key apply)");
 }
 
 std::vector<StoryLine> move_lines(const RunResult& result) {

@@ -67,9 +67,10 @@ std::string doubt_clause(const Notices& notices) {
 
 std::string notice_sentence(const Notice& notice) {
   const Consequence consequence = notice.consequence();
-  return (consequence == Consequence::kInvalid ? "Not tested: "
-          : consequence == Consequence::kDoubt ? "Doubt: "
-                                               : "") +
+  const bool is_fact = notice.code == NoticeCode::kWrongAnswers;
+  return (consequence == Consequence::kInvalid             ? "Not tested: "
+          : consequence == Consequence::kDoubt && !is_fact ? "Doubt: "
+                                                           : "") +
          one_line(notice.text) + ".";
 }
 
@@ -98,8 +99,8 @@ std::vector<std::string> folded_notices(const Notices& notices, const std::strin
   }
   if (const std::size_t rest = ranked.size() - sentences.size(); rest > 0) {
     const bool is_all = sentences.empty();
-    (is_all ? sentences.emplace_back() : sentences.back().append(" ")) +=
-        fmt::format("{} {}note{}: {}", rest, is_all ? "" : "more ", rest == 1 ? "" : "s", details);
+    (is_all ? sentences.emplace_back() : sentences.back().append(" ")) += fmt::format(
+        "See {} for {} {}note{}.", details, rest, is_all ? "" : "more ", rest == 1 ? "" : "s");
   }
   return sentences;
 }

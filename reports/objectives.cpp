@@ -54,8 +54,16 @@ std::string interval_text(const ExpectationResult& objective) {
 }
 
 Table objectives_table(const RunResult& result, std::size_t rows_max) {
-  Table table({{"", kLeft}, {"", kLeft, 20}, {"", kRight, 8}, {"", kRight}, {"", kLeft}});
   const std::vector<const ExpectationResult*> objectives = by_urgency(result);
+  const bool has_intervals = std::ranges::any_of(
+      objectives, [](const ExpectationResult* one) { return !interval_text(*one).empty(); });
+  const bool has_bars = std::ranges::any_of(
+      objectives, [](const ExpectationResult* one) { return used_of_limit(*one).has_value(); });
+  Table table({{"", kLeft},
+               {"objective", kLeft, 20},
+               {"measured", kRight, 8},
+               {has_intervals ? "likely range" : "", kRight},
+               {has_bars ? "of the limit" : "", kLeft}});
   std::size_t hidden = 0;
   for (std::size_t index = 0; index < objectives.size(); ++index) {
     const ExpectationResult& objective = *objectives[index];

@@ -82,7 +82,7 @@ class PathWriter {
     }
     Names others = names_;
     std::erase_if(others, [this](const std::string& name) { return written_.contains(name); });
-    text_ += text_.empty() || others.empty() ? "" : "; also ";
+    text_ += text_.empty() || others.empty() ? "" : "; on no request's path: ";
     add(others);
     return std::move(text_);
   }
@@ -127,8 +127,9 @@ class PathWriter {
       is_overloaded =
           is_overloaded || find_in(result_.overloads, copy->name, &Overload::component) != nullptr;
     }
+    const char* const unit = load && !std::exchange(has_load_, true) ? " busy" : "";
     return name + (copies.size() > 1 ? fmt::format("×{}", copies.size()) : "") +
-           (load ? " " + whole_percent(*load) : "") + hits_text(copies) +
+           (load ? " " + whole_percent(*load) + unit : "") + hits_text(copies) +
            (is_overloaded ? " ◀ bottleneck" : "");
   }
 
@@ -166,6 +167,7 @@ class PathWriter {
   CallGraph graph_;
   std::set<std::string> written_;
   std::string text_;
+  bool has_load_ = false;  // the first load says what the percentages mean
 };
 
 }  // namespace

@@ -101,7 +101,7 @@ std::string stop_text(const RunResult& result, const VictimStop& stop) {
       {"work", "{0} worked about {2} on a request"},
       {"network", "the network between {1} and {0} took about {2}"},
       {"retry", "{0} waited about {2} before another attempt"},
-      {"delay", "wait steps of {0} took about {2}"}};
+      {"delay", "the wait steps of {0} took about {2}"}};
   if (std::string recorded = holdup_text(result, stop); !recorded.empty()) {
     return recorded;
   }

@@ -69,9 +69,9 @@ std::vector<std::string> victim_story(const RunResult& result, const Cause& caus
   }
   const Victim& victim = *cause.victim;
   const VictimStop& stop = cause.stop;
-  std::vector<std::string> lines{fmt::format("At {}, one {} request started: {}.",
-                                             moment_text(victim.start),
+  std::vector<std::string> lines{fmt::format("For example, one {} request at {} went {}.",
                                              victim.operation,
+                                             moment_text(victim.start),
                                              route_to(result, victim, stop))};
   if (victim.failure == kWrongAnswer) {
     return lines;

@@ -20,14 +20,13 @@ namespace {
 std::string in_words(const RunResult& result, const Overload& overload) {
   std::string text =
       overload.is_expected ? "OVERLOADED, as the scenario expects: " : "NOT STABLE: ";
-  text += overload.load > 0 ? fmt::format("load {} at ", significant(overload.load)) : "";
   text += one_line(overload.address);
   if (overload.alike > 0) {
     text += fmt::format(" (and {} more of {})", overload.alike, one_line(overload.component));
   }
-  text += fmt::format(" since {}: {} arrive, the capacity is {}.",
-                      start_text(result, overload),
+  text += fmt::format(" has received {} since {}, but its capacity is {}.",
                       with_unit(overload.arrivals_per_second, "1/s"),
+                      start_text(result, overload),
                       with_unit(overload.capacity_per_second, "1/s"));
   if (overload.queue_growth_per_second > 0) {
     text += fmt::format(" Its queue grows by {} and holds {}.",
@@ -35,7 +34,7 @@ std::string in_words(const RunResult& result, const Overload& overload) {
                         grouped(static_cast<std::uint64_t>(overload.waiting)));
   }
   if (overload.turned_away_per_second > 0) {
-    text += fmt::format(" Rejected: {}.", with_unit(overload.turned_away_per_second, "1/s"));
+    text += fmt::format(" It rejects {}.", with_unit(overload.turned_away_per_second, "1/s"));
   }
   return text;
 }

@@ -17,7 +17,7 @@ SCENARIOS = SCRIPTS.parent / "scenarios"
 EVENTS_MAX = "1M"
 # These files and this part of the summary depend on the speed of the machine.
 UNSTABLE_FILES = {"performance.json", "manifest.json"}
-REAL_TIME = re.compile(rb"(?m)^(  Again .* events).*$")
+REAL_TIME = re.compile(rb"(?m)^(  (?:Again|Run) .* events).*$")
 
 SHOP = "scenarios/first/shop.yaml --set run.duration=10s"
 TIERS = "scenarios/first/three_tier.yaml"

@@ -143,19 +143,19 @@ int write_calibration(const traced::Calibration& calibration,
           traced::with_evidence(traced::calibrated_text(calibration.ranges), calibration.evidence),
           printable(std::filesystem::path(options.measured.front()).filename().string()),
           verdict));
-  fmt::print(
-      text_stream({out}),
-      "{}\n\n{}\n{}\n{}\nCreated {}.{}\n",
-      wrap(verdict, 80),
-      fitted,
-      is_derived  ? ""
-      : is_tested ? "Measured/predicted by a fit without that load:"
-                  : "Measured/fitted:",
-      is_derived ? "" : predictions_text(predictions),
-      printable(out),
-      differs
-          ? "\nplan names no capacity until the model agrees. Add the limit that it lacks."
-          : " Next:\n  " + printable(command_line("napkin plan", out, options.scenario.settings) +
+  fmt::print(text_stream({out}),
+             "{}\n\n{}\n{}\n{}\nCreated {}.{}\n",
+             wrap(verdict, 80),
+             fitted,
+             is_derived  ? ""
+             : is_tested ? "Measured/predicted by a fit without that load:"
+                         : "Measured/fitted:",
+             is_derived ? "" : predictions_text(predictions),
+             printable(out),
+             differs ? "\nnapkin plan cannot tell the capacity until the model agrees. Add the "
+                       "limit that it lacks."
+                     : " Next:\n  " +
+                           printable(command_line("napkin plan", out, options.scenario.settings) +
                                      " --max load"));
   return differs                        ? kMissed
          : !is_tested                   ? kInconclusive

@@ -2,6 +2,7 @@
 #include <cstdio>
 #include <memory>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include <fmt/format.h>
@@ -102,9 +103,12 @@ int print_answer(const PlanArguments& arguments,
     document.set("verdict", to_string(verdict));
   }
   if (const Notices& notices = trials.notices(); !notices.all.empty()) {
-    // The first lines have told the evidence.
-    const Notices others =
-        notices.only([](const Notice& one) { return one.code != NoticeCode::kEvidence; });
+    // The first lines have told the evidence, and the range of a capacity.
+    const Notices others = notices.only([](const Notice& one) {
+      return one.code != NoticeCode::kEvidence &&
+             (one.code != NoticeCode::kLowLoadCpu ||
+              !std::is_same_v<Report, planning::CapacityReport>);
+    });
     answer.qualify(verdict == Verdict::kMet ? reports::doubt_clause(others) : "");
     reports::add_notices(others, answer);
     document.set("warnings", notices.texts());

@@ -48,13 +48,15 @@ std::string csv_of(const SweepLines& lines, const Grid& grid) {
 std::string sweep_warning(const std::vector<SweepRow>& rows) {
   const auto warns = [](const SweepRow& row) { return !row.warnings.empty(); };
   const auto first = std::ranges::find_if(rows, warns);
-  return first == rows.end() ? ""
-                             : fmt::format("With {}: {}. {} of {} points have warnings; see {}.",
-                                           fmt::join(first->values, ", "),
-                                           first->warnings.front(),
-                                           std::ranges::count_if(rows, warns),
-                                           rows.size(),
-                                           kSweepFile);
+  return first == rows.end()
+             ? ""
+             : fmt::format(
+                   "{} of {} points have warnings; see {}. The first, in the row \"{}\": {}.",
+                   std::ranges::count_if(rows, warns),
+                   rows.size(),
+                   kSweepFile,
+                   fmt::join(first->values, ", "),
+                   first->warnings.front());
 }
 
 std::string sweep_skipping(const std::vector<SweepRow>& rows) {

@@ -6,4 +6,4 @@ gaps:
     worsens: [outage]
     by: 2x
     one_server: true
-    effect: a real caller forgets the silent server when it restarts, and waits for it again
+    effect: a real caller that restarts no longer knows which server has stopped answering, and waits for that one again

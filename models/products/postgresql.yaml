@@ -131,7 +131,7 @@ gaps:
     worsens: [lag, restore_time]
     effect: a real standby this far behind may need a full new copy, unless it has a slot
   - what: A standby gets a new copy by itself, whereas in reality an operator or a tool starts pg_basebackup.
-    when: [copied_all]
+    when: [began_full_copy, copied_all and lost_disk]
     worsens: [lag, restore_time]
     effect: a real standby gets a new copy only when an operator or a tool starts pg_basebackup
   - what: >-

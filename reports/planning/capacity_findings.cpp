@@ -79,26 +79,26 @@ std::string capacity_headline(const CapacityReport& report) {
   if (const std::optional<double> least = report.least_load()) {
     return report.verdict() == Verdict::kMissed
                ? fmt::format(
-                     "{}, but not the {} that you asked for. The system needs more load: {} is "
+                     "{}, but not the {} of the scenario. The system needs more load: {} is "
                      "enough.",
                      handles,
                      text(report.wanted),
                      text(*least))
-               : fmt::format("{}; at the {} that you asked for, noise hides the verdict.",
+               : fmt::format("{}; at the {} of the scenario, noise hides the verdict.",
                              handles,
                              text(report.wanted));
   }
   if (!highest) {
-    return fmt::format("{}; you asked for {}.{}",
+    return fmt::format("{}; the scenario has {}.{}",
                        handles,
                        text(report.wanted),
                        report.answer.capacity.highest ? "" : " The load is not what limits it.");
   }
   const double spare = *load / report.wanted - 1;
   if (spare < 0 && report.wanted < *highest) {
-    return fmt::format("{}; you asked for {}: too close to tell.", handles, text(report.wanted));
+    return fmt::format("{}; the scenario has {}: too close to tell.", handles, text(report.wanted));
   }
-  return fmt::format("{}; you asked for {}: {:.0f}% {}.",
+  return fmt::format("{}; the scenario has {}: {:.0f}% {}.",
                      handles,
                      text(report.wanted),
                      100 * (spare < 0 ? report.wanted / *load - 1 : spare),
@@ -147,8 +147,8 @@ Table limits_table(const CapacityReport& report) {
                 Table::Align::kLeft,
                 10},
                {"busy", Table::Align::kRight},
-               {"full at", Table::Align::kRight},
-               {"in theory", Table::Align::kRight},
+               {"full at (runs)", Table::Align::kRight},
+               {"(formula)", Table::Align::kRight},
                {"", Table::Align::kLeft, 20, true}});
   std::size_t rows = 0;
   for (const PartLimit& limit : report.limits) {
@@ -209,7 +209,7 @@ std::string bottleneck_text(const CapacityReport& report) {
 /// The one figure to plan with, if that is less than the system handles.
 std::string advised_load_text(const CapacityReport& report) {
   const std::optional<double> load = advised_load(report);
-  return load ? fmt::format("Plan with {}, where {} is {} busy.",
+  return load ? fmt::format("Plan for at most {}, which keeps {} at {} busy.",
                             report.answer.parameter.text(*load),
                             report.limits.front().name(),
                             whole_percent(kAdvisedUse))
@@ -240,18 +240,20 @@ std::string search_text(const CapacityReport& report) {
   }
   if (const planning::Confirmation& first = report.confirmations.front();
       first.verdict != Verdict::kMet) {
-    text += fmt::format("A full run {} {}: {}. ",
-                        first.verdict == Verdict::kMissed ? "refuted" : "did not confirm",
+    text += fmt::format("A full run at {} {} {}. ",
                         report.answer.text(first.load),
+                        first.verdict == Verdict::kMissed ? "missed:" : "was undecided:",
                         trouble_text(first.shortfall));
   }
   if (!report.confirmed) {
     return text.substr(0, text.rfind(' '));
   }
-  return text + fmt::format("The whole system sustains {} in {} x {} with another seed.",
-                            report.answer.text(full->load),
-                            full->replications,
-                            exact_duration(full->duration.count()));
+  return text +
+         fmt::format("Confirmed with another seed: the whole system sustains {} in {} run{} of {}.",
+                     report.answer.text(full->load),
+                     full->replications,
+                     full->replications == 1 ? "" : "s",
+                     exact_duration(full->duration.count()));
 }
 
 /// The loads that a stopped search has judged.
@@ -268,7 +270,11 @@ std::string empty_caches_text(const CapacityReport& report) {
     return one.load >= report.load()
                ? fmt::format("With {} empty, no part is full at this load.", one.cache)
                : fmt::format(
-                     "While {} is empty, the system carries only {}, which fills {}.",
+                     fmt::runtime(
+                         one.is_allowance
+                             ? "While {} is empty, a load above {} uses {} up faster than it is "
+                               "renewed."
+                             : "While {} is empty, the system carries only {}, which fills {}."),
                      one.cache,
                      report.answer.text(report.answer.parameter.round(two_digits(one.load))),
                      one.resource);
@@ -399,7 +405,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
     answer.note(std::string(kBusiestDie) + " The tables are those of runs without a failure.");
   }
   if (report.uncertain) {
-    answer.add(effects_table(*report.uncertain, "then handles", load_text(found)));
+    answer.add(effects_table(*report.uncertain, "capacity then", load_text(found)));
   }
   if (!report.has_own_objectives) {
     answer.note("The scenario has no objectives: less than 1% of the requests may fail.");

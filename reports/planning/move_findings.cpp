@@ -99,7 +99,7 @@ std::string move_verdict_text(const MoveReport& report, const CopyTrial& written
     text += fmt::format(" During the {}, {}.",
                         report.move.copies() ? "copy" : "change",
                         trouble_text({.overload = written.overload}));
-  } else if (after && !after->overloads.empty()) {
+  } else if (after && !after->overloads.empty() && std::isfinite(times.switched)) {
     text +=
         fmt::format(" After the move, {}.", trouble_text({.overload = after->overloads.front()}));
   } else if (!after && std::isfinite(times.switched)) {
@@ -131,7 +131,7 @@ std::string fastest_text(const MoveReport& report) {
                         volume_text(bad->is_held_back ? bad->rate : bad->wanted),
                         bad->unmet ? bad->unmet->text + (bad->unmet->verdict == Verdict::kMissed
                                                              ? " is missed"
-                                                             : " is too close to call")
+                                                             : " is not certain to hold")
                         : bad->overload ? trouble_text({.overload = bad->overload})
                                         : "the copy stalls",
                         bad->busiest ? ": " + busy_text(run, bad->busiest) : "");
@@ -144,7 +144,7 @@ std::string fastest_text(const MoveReport& report) {
     return limit;
   }
   return fmt::format(
-      "The fastest copy that keeps the objectives has {}{}/s, and {}{}. {}",
+      "The objectives hold up to a copy rate of {}{}/s, which {}{}. {}",
       best.is_held_back || report.too_fast ? "" : "at least ",
       volume_text(best.rate),
       copy_length_text(report, best),
@@ -158,12 +158,13 @@ std::string recommended_text(const MoveReport& report, const CopyTrial& written)
   std::string text;
   if (const std::optional<CopyTrial>& rate = report.recommended) {
     text = std::isfinite(report.seconds_with(*rate))
-               ? fmt::format("For a margin of {:.0f}%, plan with {}/s{}, which {} (--set '{}'). ",
-                             100 * (1 - planning::kShareOfFastest),
-                             volume_text(rate->rate),
-                             move.plan.streams > 1 ? " over all servers" : "",
-                             copy_length_text(report, *rate),
-                             move.setting_for(rate->wanted))
+               ? fmt::format(
+                     "To stay {:.0f}% below that limit, plan with {}/s{}, which {} (--set '{}'). ",
+                     100 * (1 - planning::kShareOfFastest),
+                     volume_text(rate->rate),
+                     move.plan.streams > 1 ? " over all servers" : "",
+                     copy_length_text(report, *rate),
+                     move.setting_for(rate->wanted))
                : "No rate leaves a margin: a slower copy never ends. ";
   }
   if (!move.assumed.empty() && (report.recommended || written.is_held_back ||
@@ -211,7 +212,7 @@ std::string loss_text(const char* role,
           ? "the pieces that it already owns are unavailable"
           : "no request fails";
   if (loss->course == MoveLoss::Course::kGoesOn) {
-    return fmt::format("If a {} dies halfway, the move goes on after {}, and {}. {}",
+    return fmt::format("If a {} server dies halfway, the move resumes after {}, and {}. {}",
                        role,
                        clock_text(to_seconds(loss->pause)),
                        loss->failed < 1
@@ -221,7 +222,7 @@ std::string loss_text(const char* role,
                        again);
   }
   return fmt::format(
-      "If a {} dies halfway, the move waits for {}, and {} meanwhile. {}",
+      "If a {} server dies halfway, the move waits for {}, and {} meanwhile. {}",
       role,
       loss->has_standby ? "a manual failover or its return" : "its return",
       loss->failing > 0
@@ -261,11 +262,12 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
   const char* const load = report.follows_curve ? " at the peak load" : "";
   answer.note(
       seen >= report.seconds_with(written) || !move.copies()
-          ? fmt::format("Simulated and judged{}: {} from the order on.", load, clock_text(seen))
-          : fmt::format("Simulated{}: the first {} of the move, and its cut-over. The rest is "
-                        "extrapolated{}.",
+          ? fmt::format(
+                "Simulated and judged{}: {} from the start of the change.", load, clock_text(seen))
+          : fmt::format("Simulated{}: the first {} of the move{}. The rest is extrapolated{}.",
                         load,
                         clock_text(seen),
+                        std::isfinite(report.calendar.switched) ? ", and its cut-over" : "",
                         report.follows_curve ? " along the curve of the load" : ""));
   if (move.plan.kind == MoveKind::kReplicaCopy && move.plan.catch_up_per_byte == 0 &&
       10 * written.duration.catch_up > written.duration.copy) {
@@ -276,11 +278,13 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
   if (report.write_pause && move.plan.discovery == 0s &&
       (move.method == nullptr ||
        find_in(move.method->values, "discovery_takes", &ProductValue::key) == nullptr)) {
-    answer.note("The cut-over is a lower bound: routers notice it at once (discovery_takes).");
+    answer.note(
+        "A real cut-over takes longer, because here the routers learn of it at once. Set "
+        "discovery_takes to their delay.");
   }
   answer.note(move.method == nullptr || move.method->leaves_out.empty()
                   ? ""
-                  : "Left out: " + move.method->leaves_out);
+                  : "Not simulated: " + move.method->leaves_out);
 }
 
 void add_step(const MoveReport& report, const std::string& stop_reason, Findings& answer) {
@@ -321,10 +325,12 @@ void add_step(const MoveReport& report, const std::string& stop_reason, Findings
   if (move.copies()) {
     answer.add(std::vector{phase_chart(report)});
   }
-  answer.say(loss_text("source", report.lost_source, move, written));
-  answer.say(loss_text("target", report.lost_target, move, written));
-  if (report.lost_source && move.method != nullptr && !move.method->after_crash.empty()) {
-    answer.say("In reality: " + move.method->after_crash);
+  if (std::isfinite(report.seconds_with(written))) {
+    answer.say(loss_text("source", report.lost_source, move, written));
+    answer.say(loss_text("target", report.lost_target, move, written));
+    if (report.lost_source && move.method != nullptr && !move.method->after_crash.empty()) {
+      answer.say("In reality: " + move.method->after_crash);
+    }
   }
   answer.say(move.copies() || report.monthly_dollars ? move_cost_text(report) : "");
   add_basis(report, written, answer);

@@ -87,7 +87,7 @@ Table phase_table(const planning::MoveReport& report) {
                    {time},
                    {latency_in(run, shown)},
                    {failures_in(run)},
-                   {is_diluted ? "of the requests of " + clock_text(to_seconds(run->measured()))
+                   {is_diluted ? "of all requests in " + clock_text(to_seconds(run->measured()))
                     : name == "wait"     ? "until at_least has passed"
                     : name != "cut-over" ? ""
                     : is_in_pieces       ? "in reality, once for each piece"

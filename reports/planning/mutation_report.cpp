@@ -36,13 +36,14 @@ Findings findings_of(const MutatedScenario& report) {
   }
   const std::ptrdiff_t needed = report.count(RemovalOutcome::kNeeded);
   answer.say(
-      fmt::format("{}: the check notices {} of {} removals.",
+      fmt::format("{}: napkin removed calls and protections one at a time, and an objective failed "
+                  "for {} of {}.",
                   report.file,
                   report.count(RemovalOutcome::kNoticed),
                   std::ssize(report.removals) - needed - report.count(RemovalOutcome::kUntried)));
   Table table({{"Outcome"},
                {"line", Table::Align::kRight, 12},
-               {"without", Table::Align::kLeft, 20},
+               {"removed", Table::Align::kLeft, 20},
                {"at", Table::Align::kLeft, 12, true}});
   for (const Removal& one : report.removals) {
     if (one.outcome > RemovalOutcome::kUndecided) {
@@ -61,8 +62,10 @@ Findings findings_of(const MutatedScenario& report) {
   }
   answer.add(std::move(table));
   answer.note(report.count(RemovalOutcome::kUnnoticed) > 0
-                  ? "Give each unnoticed one an objective, a checker or a fault that needs it. A "
-                    "removed key has its default."
+                  ? "The scenario still passes without an unnoticed part, so nothing tests that "
+                    "part. Add an "
+                    "objective, a checker or a fault that needs it. A removed key falls back to "
+                    "its default."
                   : "");
   if (const std::ptrdiff_t untried = report.count(RemovalOutcome::kUntried); untried > 0) {
     answer.note(fmt::format("Not tried: {} more. Raise --mutate-effort or --max-wall.", untried));

@@ -66,6 +66,15 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
       add_once(all, change.candidate.risk + copy_time_text(remedy, change.candidate));
     }
   }
+  if (const auto& run = remedy.confirmed.run; run && !are_certain) {
+    for (const Notice& notice : run->notices.all) {
+      if (notice.code == NoticeCode::kLeak || notice.code == NoticeCode::kLaterPhase) {
+        add_once(all,
+                 "the miss may only come later, because " + notice.subject +
+                     " has not settled when the runs end");
+      }
+    }
+  }
   return all;
 }
 
@@ -73,7 +82,7 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
 
 std::string weakness_text(const planning::Candidate& candidate) {
   if (candidate.present.empty()) {
-    return "there is no " + candidate.path;
+    return candidate.path + " is not set";
   }
   return fmt::format(
       "{}{} is {}",

@@ -33,7 +33,7 @@ std::string effort_text(const planning::SearchEffort& effort) {
                                     ? fmt::format("; {} of their time was steady, and is estimated",
                                                   percent(effort.skipped_seconds / effort.seconds))
                                     : "";
-  return fmt::format("{} {}, {} runs, {} events{}",
+  return fmt::format("The search tried {} {} in {} runs ({} events){}",
                      effort.variants,
                      effort.variants == 1 ? "variant" : "variants",
                      grouped(effort.runs),
@@ -232,10 +232,11 @@ Json versioned(Json::Object document, const std::string& question, Json::Object 
 }
 
 std::string range_text(const planning::UncertainAnswer& uncertain, const AnswerText& text) {
-  return fmt::format("With the uncertain inputs: {} to {}. The input that matters most is {}.",
-                     text(uncertain.lowest),
-                     text(uncertain.highest),
-                     uncertain.effects.front().path);
+  return fmt::format(
+      "Over the ranges of the uncertain inputs, the answer is {} to {}. It depends most on {}.",
+      text(uncertain.lowest),
+      text(uncertain.highest),
+      uncertain.effects.front().path);
 }
 
 Table effects_table(const planning::UncertainAnswer& uncertain,

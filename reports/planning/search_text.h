@@ -68,7 +68,8 @@ inline constexpr const char* kBusiestDie =
     "Of each component, the busiest instance and the copies of its data died in turn.";
 
 inline constexpr const char* kWhyAdvisedUse =
-    "Above 70% busy, the predicted latency of real servers was mostly off by more than half.";
+    "Above 70% busy, predicted latencies are unreliable: in comparisons with real servers, most "
+    "were off by more than 50%.";
 
 inline constexpr const char* kRuledOutOnSlice =
     "Cheaper fleets were ruled out on a slice of the system, where requests wait a little longer.";

@@ -13,6 +13,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/base/units.h"
 
 namespace napkin::reports {
 
@@ -164,12 +166,17 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   const auto count = [&report](Verdict verdict) {
     return std::ranges::count(report.cases, verdict, &Survival::verdict);
   };
+  std::string_view words = report.question;
+  const std::string question =
+      fmt::format("the loss of {}{}",
+                  is_among(take_until(words, " "), "zone region") ? "a " : "",
+                  report.question);
   if (!report.stop_reason.empty()) {
     const std::string so_far = fmt::format(
         "{} of {} cases were judged", report.cases.size(), report.cases.size() + report.unjudged);
     return count(Verdict::kMissed) > 0 && report.slice.empty()
                ? fmt::format("Does not survive {}. Only {}, because the search was {}.",
-                             report.question,
+                             question,
                              so_far,
                              report.stop_reason)
                : stopped_text(report.stop_reason, report.best_so_far) +
@@ -181,7 +188,7 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   if (const Survival* const slow = longest_outage(report.cases);
       slow != nullptr && met == all && report.slice.empty()) {
     return fmt::format("Survives {}, but only after an outage of {} if {} {}.",
-                       report.question,
+                       question,
                        length_text(slow->outage.length),
                        slow->failure.text(),
                        planning::is_silent(slow->experiment) ? "falls silent" : "dies");
@@ -189,14 +196,14 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   const std::string cases = report.samples.empty() ? "cases" : "sampled cases";
   const std::string counts = met == all && all != 1 ? fmt::format("all {} {}", all, cases)
                                                     : fmt::format("{} of {} {}", met, all, cases);
-  const std::string answer = !report.slice.empty()
-                                 ? fmt::format("Unconfirmed, on {} of the system,", report.slice)
-                             : met == all        ? "Survives"
-                             : met + open == all ? "May or may not survive"
-                                                 : "Does not survive";
+  const std::string answer =
+      !report.slice.empty() ? fmt::format("Unconfirmed, on {} of the system, for", report.slice)
+      : met == all          ? "Survives"
+      : met + open == all   ? "May or may not survive"
+                            : "Does not survive";
   return fmt::format("{} {}: {} {}{}.",
                      answer,
-                     report.question,
+                     question,
                      counts,
                      met == all ? "meet the objectives afterwards"
                      : report.cases.front().failure.outage_max == Duration::max()
@@ -225,7 +232,8 @@ std::string outage_text(const std::vector<Survival>& cases) {
         outage.harmed_operation);
   }
   return fmt::format(
-      "The worst outage that it survives is that of {}: {}, with {} failed{} requests.",
+      "Of the losses that it survives, that of {} is the worst: an outage of {}, with {} failed{} "
+      "requests.",
       worst->failure.text(),
       length_text(outage.length),
       requests_text(outage.failed),
@@ -244,10 +252,11 @@ std::string runs_text(const std::vector<Survival>& cases) {
   }
   return (most > 1 ? fmt::format("A trial is one run, and a close one up to {}.", most)
                    : "A trial is one run.") +
-         (copies.empty() ? ""
-                         : fmt::format(" An instance stands for its equals, such as {} for {}.",
-                                       copies.front()->same_as,
-                                       copies.front()->failure.text()));
+         (copies.empty()
+              ? ""
+              : fmt::format(" Identical instances share one trial: that of {} also counts for {}.",
+                            copies.front()->same_as,
+                            copies.front()->failure.text()));
 }
 
 }  // namespace
@@ -278,12 +287,12 @@ Findings findings_of(const planning::SurvivalReport& report) {
         sample.all,
         sample.name));
   }
-  answer.note(
-      fmt::format("Each part dies at {} and stays dead: once it refuses connections, and once it "
-                  "is silent, as after a power failure. The worse trial counts. {} {}.",
-                  exact_duration(report.failure_time.count()),
-                  runs_text(report.cases),
-                  effort_text(report.effort)));
+  answer.note(fmt::format(
+      "Each part dies at {} and stays dead. In one trial it refuses connections, and in "
+      "another it is silent, as after a power failure; the worse trial counts. {} {}.",
+      exact_duration(report.failure_time.count()),
+      runs_text(report.cases),
+      effort_text(report.effort)));
   answer.note(settled_text(report.settled));
   return answer;
 }

@@ -118,7 +118,7 @@ void add_purchases(const WholePlan& plan, Findings& answer) {
       continue;
     }
     table.add_note(printable(fmt::format(
-        "Else, at {}: {}.",
+        "Without it, at {}: {}.",
         load_text_of(plan, plan.demand[static_cast<std::size_t>(step->first_month)].needed),
         limit_text(*step->reason))));
     for (const planning::Resharding& move : step->reshardings) {

@@ -15,6 +15,7 @@
 #include "reports/skipped_text.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
+#include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
@@ -29,8 +30,15 @@ using planning::CauseTrial;
 using planning::ExplainedObjective;
 using planning::Remedy;
 
+/// A percentile among failed requests has no value, so their share stands for it.
+std::string measured_text(const ExpectationResult& objective) {
+  return objective.failed && objective.failed_share
+             ? percent(*objective.failed_share) + " of the requests fail"
+             : judged_line(objective).measured;
+}
+
 std::string trial_text(const CauseTrial& trial, bool is_withdrawn) {
-  const std::string change = trial.without ? "without \"" + trial.without->text + '"'
+  const std::string change = trial.without ? "without the event \"" + trial.without->text + '"'
                                            : "with --set " + shell_word(trial.setting);
   const char* const word = is_withdrawn                                      ? "No cause"
                            : trial.ends_harm                                 ? "Confirmed"
@@ -132,7 +140,7 @@ std::string fix_text(const Remedy& remedy, const Group& group) {
     return fmt::format("{} is {}", now.measure.text, judged_line(now).measured);
   };
   const std::string drawbacks = drawbacks_text(remedy);
-  return fmt::format("Fix: {} ({}): {}.{}{}",
+  return fmt::format("Fix: {} ({}). Then {}.{}{}",
                      fmt::join(collected(remedy.settings(), option), " "),
                      price,
                      fmt::join(collected(group, outcome), ", "),
@@ -145,7 +153,7 @@ std::string tried_text(const planning::Weaknesses& found) {
   constexpr std::size_t kNamedMax = 4;
   std::vector<std::string> keys = found.not_enough;
   keys.resize(std::min(keys.size(), kNamedMax));
-  return keys.empty() ? "" : fmt::format(", such as those of {}", fmt::join(keys, ", "));
+  return keys.empty() ? "" : fmt::format(", among them {}", fmt::join(keys, ", "));
 }
 
 std::string no_remedy_text(const planning::WhyReport& report, std::size_t objective) {
@@ -158,7 +166,7 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
   }
   if (const auto help = found.helps.find(objective);
       help != found.helps.end() && found.untried == 0) {
-    return fmt::format("None of {} changes is enough. The largest weakness: {}.",
+    return fmt::format("None of {} changes is enough. The weakest setting: {}.",
                        found.tried,
                        weakness_text(help->second));
   }
@@ -166,9 +174,8 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
              ? fmt::format("None of the {} likeliest changes is enough; {} others were not tried.",
                            found.tried,
                            found.untried)
-             : fmt::format("No setting helps: none of {} changes is enough{}.",
-                           found.tried,
-                           tried_text(found));
+             : fmt::format(
+                   "No setting helps: napkin tried {} changes{}.", found.tried, tried_text(found));
 }
 
 /// The one whose key has most to do with what the victims have met, whatever it costs.
@@ -176,6 +183,15 @@ const Remedy& nearest_to_cause(const std::vector<const Remedy*>& remedies) {
   return *std::ranges::max(remedies, {}, [](const Remedy* one) {
     return std::pair(one->effects.empty(), one->changes.front().candidate.weight);
   });
+}
+
+/// A key of the timeline means little without its event.
+std::string given_name(const planning::Candidate& given) {
+  const std::string_view path = given.path;
+  if (path.starts_with("timeline[") && (path.ends_with("].for") || path.ends_with("].by"))) {
+    return fmt::format("the {} of the fault ({})", path.ends_with("for") ? "length" : "size", path);
+  }
+  return given.path + (given.word.empty() ? "" : " (" + given.word + ")");
 }
 
 /// The weakness, the givens that decide the miss, and the remedies.
@@ -198,19 +214,22 @@ std::vector<std::string> experiments_of(const planning::WhyReport& report, const
   if (remedies.empty()) {
     lines.push_back(no_remedy_text(report, objective));
   } else if (const Remedy& nearest = nearest_to_cause(remedies); nearest.harm() < kLargeHarm) {
-    lines.push_back(
-        fmt::format("Weakness: {}.", fmt::join(collected(nearest.changes, weakness), ", and ")));
+    lines.push_back(fmt::format("Weak setting: {}.",
+                                fmt::join(collected(nearest.changes, weakness), ", and ")));
   }
   for (const Remedy* const remedy : remedies) {
     lines.push_back(fix_text(*remedy, group));
   }
-  const auto given = [&weakness](const Remedy* remedy) {
-    return fmt::format(
-        "{}, and {} would do", weakness(remedy->changes.front()), remedy->changes.front().value);
+  const auto given = [](const Remedy* remedy) {
+    const Remedy::Change& change = remedy->changes.front();
+    return fmt::format("{} were {} instead of {}",
+                       given_name(change.candidate),
+                       change.value,
+                       change.candidate.present);
   };
   if (const auto givens = best_for(group, report.weaknesses.givens); !givens.empty()) {
-    lines.push_back(fmt::format("Milder conditions would meet it too: {}.",
-                                fmt::join(collected(givens, given), "; ")));
+    lines.push_back(fmt::format("It would also be met if {}.",
+                                fmt::join(collected(givens, given), ", or if ")));
   }
   return lines;
 }
@@ -282,8 +301,7 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
       const char* const word = !one->cause.objective ? "FAILURES"
                                : is_a_miss(*one)     ? "MISSED"
                                                      : "EXPECTED";
-      say(fmt::format(
-          "{} {}: {}", word, one->objective.text, judged_line(one->objective).measured));
+      say(fmt::format("{} {}: {}", word, one->objective.text, measured_text(one->objective)));
     }
     list(facts_of(report.result, *group.front()));
     list(further_causes(report, group));
@@ -306,7 +324,7 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
     return std::ranges::none_of(report.explained,
                                 [&notice](const auto& one) { return describes(notice, one); });
   });
-  std::ranges::for_each(folded_notices(others, "run -v"), say);
+  std::ranges::for_each(folded_notices(others, "napkin run -v"), say);
   if (const std::string skipped = skipped_text(report.result); !skipped.empty()) {
     say(skipped);
   }

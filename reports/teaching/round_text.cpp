@@ -300,8 +300,9 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
   const ExpectationResult& closest = round.result->expectations.at(round.objective);
   const std::string runs =
       round.lacks_victim ? "no such part to lose; "
-      : round.runs > 1 ? fmt::format("{} {}; ", round.runs, round.is_outage ? "outages" : "losses")
-                       : "";
+      : round.runs > 1
+          ? fmt::format("{} {} tried; ", round.runs, round.is_outage ? "outages" : "losses")
+          : "";
   if (const std::optional<NamedValue>& lost = round.unseen_loss) {
     return fmt::format("{}the checked answers pass, but {} is {}; another seed may fail",
                        runs,

@@ -124,7 +124,9 @@ std::string check_totals(std::span<const CheckedScenario> scenarios) {
                                          scenarios.size(),
                                          scenarios.size() == 1 ? "" : "s",
                                          errors);
-  return wrap(totals + (counts.missed > 0 ? "" : printable(doubt_of_totals(scenarios))),
+  return wrap(totals + (counts.missed > 0 || counts.met == 0
+                            ? ""
+                            : printable(doubt_of_totals(scenarios))),
               SummaryOptions().width,
               2) +
          "\n";

@@ -121,8 +121,11 @@ std::string comparison_summary(const ComparisonText& text,
                    verdict_cell(change.verdict)});
   }
   result += table.render({.width = options.width, .colour = options.colour});
-  std::string notes = fmt::format("Equal designs cause a false alarm in at most {} of such tables.",
-                                  percent(kFalseAlarms));
+  std::string notes = fmt::format(
+      "A change counts as better or WORSE if it exceeds its margin of noise. Chance alone causes "
+      "that in at most {} of such tables.",
+      percent(kFalseAlarms));
+  notes = wrap(notes, options.width);
   if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
     notes += "\n" + wrap(fmt::format("No interval: {}.", open->difference.withheld), options.width);
   }
@@ -145,8 +148,9 @@ std::string gate_text(const ComparisonText& text, const SummaryOptions& options)
     });
   }
   if (gate.verdict == Verdict::kMet && text.limits.empty()) {
-    lines.push_back(fmt::format("PASSED: no mean, p50, p99, rate or error rate is worse by {}.",
-                                whole_percent(kExcludedChange)));
+    lines.push_back(
+        fmt::format("PASSED: no mean, p50, p99, rate or error rate is worse by as much as {}.",
+                    whole_percent(kExcludedChange)));
   } else if (gate.verdict == Verdict::kInconclusive && gate.undecided.empty()) {
     lines.emplace_back(!text.gone.empty() ? "UNDECIDED: an operation has gone."
                        : !text.later_overload.empty()

@@ -270,7 +270,7 @@ TimeUnit unit_of_column(const RunResult& result, double quantile) {
 Table short_operations_table(const RunResult& result) {
   const TimeUnit units[] = {unit_of_column(result, 0.5), unit_of_column(result, 0.99)};
   Table table({{"", kLeft, 12},
-               {"per second", kRight},
+               {"answers/s", kRight},
                {"failed", kRight},
                {fmt::format("p50 {}", units[0].name), kRight},
                {fmt::format("p99 {}", units[1].name), kRight}});
@@ -280,6 +280,11 @@ Table short_operations_table(const RunResult& result) {
                    {errors_text(operation.tally)},
                    {latency_text(operation, 0, units[0])},
                    {latency_text(operation, 2, units[1])}});
+  }
+  if (std::ranges::any_of(result.operations, [&units](const OperationResult& one) {
+        return latency_text(one, 2, units[1]) == "failed";
+      })) {
+    table.add_note("a percentile is \"failed\" if too many requests fail to give it a time");
   }
   return table;
 }

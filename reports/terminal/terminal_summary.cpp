@@ -304,15 +304,15 @@ Block source(const RunResult& result,
   }
   const std::string runs =
       result.replications > 1 ? fmt::format("{} replications, ", result.replications) : "";
-  std::string again = fmt::format("  Again    seed {}, {}fingerprint {}, {} events",
-                                  result.seed,
-                                  runs,
-                                  printable(result.fingerprint),
-                                  grouped(result.events));
+  std::string run = fmt::format("  Run      seed {}, {}fingerprint {}, {} events",
+                                result.seed,
+                                runs,
+                                printable(result.fingerprint),
+                                grouped(result.events));
   if (performance) {
-    again += fmt::format(", {}/s", with_prefix(performance->events_per_second));
+    run += fmt::format(", {}/s", with_prefix(performance->events_per_second));
   }
-  lines.push_back(shorten_to_width(again, options.width));
+  lines.push_back(shorten_to_width(run, options.width));
   return lines;
 }
 

@@ -16,7 +16,7 @@ TRANSCRIPT = re.compile(r"^(    \$ napkin (.*)\n)(?:\n*    (?!\$ napkin).*\n)*",
 
 def block(output: str, indent: str = "    ") -> str:
     """Indents the output, and leaves out the speed of this machine."""
-    output = re.sub(r"(?m)^( *Again .*), \S*/s$", r"\1", output)
+    output = re.sub(r"(?m)^( *Run +seed .*), \S*/s$", r"\1", output)
     return "".join(f"{indent}{line}".rstrip() + "\n" for line in output.rstrip().splitlines())
 
 

@@ -325,7 +325,8 @@ Estimate PooledEvidence::ratio() const {
     return estimate;
   }
   if (clusters.size() < kReplicationsMin) {
-    estimate.withheld = fmt::format("the interval needs {} replications", kReplicationsMin);
+    estimate.withheld =
+        fmt::format("the interval needs {} replications (repeated runs)", kReplicationsMin);
     estimate.needs_replications = true;
     estimate.times_longer = kReplicationsMin;
     return estimate;
@@ -426,7 +427,8 @@ Estimate PooledEvidence::quantile() const {
   }
   Estimate estimate{.value = latency_at(*measure_.quantile, all_)};
   if (clusters_.size() < kReplicationsMin) {
-    estimate.withheld = fmt::format("the interval needs {} replications", kReplicationsMin);
+    estimate.withheld =
+        fmt::format("the interval needs {} replications (repeated runs)", kReplicationsMin);
     estimate.needs_replications = true;
     estimate.times_longer = kReplicationsMin;
     return estimate;

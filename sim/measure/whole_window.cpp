@@ -31,7 +31,7 @@ Judgement for_level(const Expectation& objective,
     return judgement;
   }
   const bool is_highest = is_upper_limit(objective.comparison) || level.rule == LevelRule::kBacklog;
-  judgement.reason = fmt::format("the {} value in the window, read every {}",
+  judgement.reason = fmt::format("this is its {} value, sampled every {}",
                                  is_highest ? "highest" : "lowest",
                                  value_text(QuantityKind::kDuration, level.step_ns));
   if (is_met && kind == QuantityKind::kDuration && level.highest > 0 &&

@@ -317,7 +317,7 @@ Notice notice_of(const Gap& gap,
   }
   return {.code = gap.hides_limit ? NoticeCode::kLimitGap : NoticeCode::kGap,
           .subject = model,
-          .text = fmt::format("In the model of {}: {}", model, what),
+          .text = fmt::format("The simulated {} differs from a real one. {}", model, what),
           .position = position_of(part.mark()),
           .risk = std::move(risk)};
 }

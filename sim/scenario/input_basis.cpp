@@ -26,7 +26,8 @@ std::string unknown_facts_warning(const Node& root) {
                    "The scenario has placeholders, so its limits are unknown. It lacks {}{}",
                    facts.front(),
                    facts.size() > 1
-                       ? fmt::format("; and {} more under \"unknown\"", facts.size() - 1)
+                       ? fmt::format(", and {} more facts that its key \"unknown\" lists",
+                                     facts.size() - 1)
                        : "");
 }
 

@@ -290,7 +290,7 @@ task('a lost round plays on the drawing', async user => {
   await user.page.getByLabel('Moment of the run').fill('5');
   await user.see('[data-box=web] .status', 'down');
   await user.see('.rate.failing', 'fail');
-  const sentence = user.page.locator('#told button', {hasText: 'request started'});
+  const sentence = user.page.locator('#told button', {hasText: 'For example, one'});
   await sentence.click();
   const moment = Number(await user.page.getByLabel('Moment of the run').inputValue());
   assert.ok(Math.abs(moment - (await sentence.textContent()).match(/^At ([\d.]+)s/)[1]) < 0.001, `at ${moment}s`);

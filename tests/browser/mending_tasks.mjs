@@ -119,7 +119,7 @@ task('on a phone, the first system loses its database late, and gets a replica d
   await user.click('Why?');
   await user.see('.remedy', 'Give rows a replica');
   await user.page.locator('#remedies summary').click();
-  await user.see('#remedies details', /request started.*A run without "kill rows/);
+  await user.see('#remedies details', /For example, one.*A run without "kill rows/);
   await user.lookTwice('remedies');
   await user.page.locator('.remedy', {hasText: 'Give rows a replica'}).click();
   await user.see('#contrast .after [data-of=outage]', /\ds$/);

@@ -29,7 +29,8 @@ TEST(Path, DrawsOnlyArrowsThatAreCalls) {
                        part("files", {}),
                        part("admin", {"rows"}),
                        part("idle", {})};
-  EXPECT_EQ(path_of(result), "users → web, cdn; web → rows; cdn → files; admin → rows; also idle");
+  EXPECT_EQ(path_of(result),
+            "users → web, cdn; web → rows; cdn → files; admin → rows; on no request's path: idle");
 }
 
 TEST(Path, JoinsCallersWithTheSameCalleesAndFoldsRegions) {

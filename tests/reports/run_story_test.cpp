@@ -53,7 +53,7 @@ TEST(RunStory, TellsAFailoverOnceAndByRoles) {
   EXPECT_THAT(lines_of(run_with_a_failover()),
               testing::ElementsAre(
                   "10.0s|The primary of rows died. For 3.1s, about 1,300 view requests failed.",
-                  "13.0s|Node 1 of rows was promoted, and service returned.",
+                  "13.0s|Node 1 of rows was promoted to primary, and service returned.",
                   "25.0s|The old primary of rows came back."));
 }
 
@@ -98,7 +98,7 @@ TEST(RunStory, NamesATimeoutOnlyIfThePrimaryHasWaitedForIt) {
   ComponentDecision alone{.type = DecisionType::kContinuedAlone, .component = "rows"};
   EXPECT_EQ(decision_defaults(result, alone), "");
   alone.value = 1;
-  EXPECT_EQ(decision_defaults(result, alone), " (default acknowledge_timeout = 1s)");
+  EXPECT_EQ(decision_defaults(result, alone), " (with the default acknowledge_timeout = 1s)");
 }
 
 }  // namespace

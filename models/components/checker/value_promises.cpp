@@ -78,9 +78,10 @@ class LatestPromise final : public Promise {
     const auto found = key.values.find(terms().has_values ? *read.value : 0);
     const Writes writes = found == key.values.end() ? Writes{} : found->second;
     const auto report = [&](Flaw flaw, const std::string& reason) {
-      count_wrong(flaw,
-                  read.end,
-                  fmt::format("a read of key {} returned {}, {}", read.key, *read.value, reason));
+      count_wrong(
+          flaw,
+          read.end,
+          fmt::format("a read of key {} returned the value {}, {}", read.key, *read.value, reason));
     };
     const bool is_uncertain = writes.uncertain > 0 || (!writes.acknowledged && key.unnamed > 0);
     if (!is_uncertain && !writes.acknowledged && !terms().existing) {

@@ -349,8 +349,12 @@ void Sql::report_notices(Notices& notices) const {
           NoticeCode::kAdvice,
           name(),
           worded("{server} is {busy_percent:.0f}% busy and answers all reads, while its copies are "
-                 "idle: write read_from: replicas",
-                 {{"server", server->name()}, {"busy_percent", 100 * utilisation(server)}}));
+                 "idle: {cure}",
+                 {{"cure",
+                   size_of(shard) > 2 ? "write read_from: replicas"
+                                      : "add a replica, and write read_from: replicas"},
+                  {"server", server->name()},
+                  {"busy_percent", 100 * utilisation(server)}}));
       return;
     }
   }

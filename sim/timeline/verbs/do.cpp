@@ -55,12 +55,12 @@ struct Do final : TimelineVerb {
   /// "rows began to reshard to 4 shards".
   [[nodiscard]] EventWords words() const override {
     if (replaces()) {
-      return {"a replacement was ordered for " + action.component.text()};
+      return {"a replacement was requested for " + action.component.text()};
     }
     std::string verb = action.name;
     std::ranges::replace(verb, '_', ' ');
     if (action.name == "roll") {
-      return {"a rolling restart of " + action.component.text() + " was ordered"};
+      return {"a rolling restart of " + action.component.text() + " was requested"};
     }
     if (!orders.empty() && !orders.begin()->second.perform) {  // it may wait for its turn
       return {fmt::format("{} was told to {}", action.component.text(), verb)};

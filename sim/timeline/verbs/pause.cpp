@@ -28,7 +28,7 @@ void declare(Declaration<Pause>& keys) {
 }
 
 const VerbRegistration<Pause> registration(
-    {.past = "was paused", .ended = "went on", .state = "stands still", .harm = Harm::kStops});
+    {.past = "was paused", .ended = "resumed", .state = "stands still", .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

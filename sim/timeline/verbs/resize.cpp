@@ -112,10 +112,11 @@ std::optional<MoveCause> ResizeVerb::move_at(const Address& component) const {
 
 EventWords ResizeVerb::words() const {
   const auto by = [this](bool grows) {
-    return fmt::format("{} {} by {}",
+    return fmt::format("{} {} by {} server{}",
                        change().component.text(),
                        grows ? "grew" : "shrank",
-                       change().instances.count());
+                       change().instances.count(),
+                       change().instances.count() == 1 ? "" : "s");
   };
   if (names_member_) {
     return {where_.text() + " was told to leave",

@@ -21,7 +21,7 @@ void declare(Declaration<Resume>& keys) {
   keys.address<Address>("resume", &Resume::hosts).required().help("paused hosts that continue");
 }
 
-const VerbRegistration<Resume> registration({.past = "went on",
+const VerbRegistration<Resume> registration({.past = "resumed",
                                              .is_moment = true,
                                              .harm = Harm::kRepairs});
 

@@ -13,9 +13,9 @@ assert 133 < answer["advised_load"] < 147, answer  # 70% of 200/s
 PYTHON
 cp out first
 ends 0 plan queue.yaml --max load --json --effort 500000 -j 1 && cmp out first || fail "the answer depends on the number of threads"
-ends 0 plan queue.yaml --max load --effort 200000 && says '^Handles 1[4-7][0-9]/s .*; you asked for 100/s: [4-7][0-9]% to spare' &&
-  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web' && says '^Plan with 1[34][0-9]/s'
-ends 1 plan queue.yaml --max load --for load=300/s --effort 0 && says 'you asked for 300/s: 1[0-4][0-9]% too much'
+ends 0 plan queue.yaml --max load --effort 200000 && says '^Handles 1[4-7][0-9]/s .*; the scenario has 100/s: [4-7][0-9]% to spare' &&
+  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web' && says '^Plan for at most 1[34][0-9]/s'
+ends 1 plan queue.yaml --max load --for load=300/s --effort 0 && says 'the scenario has 300/s: 1[0-4][0-9]% too much'
 
 # One core takes up to 160/s, so 300/s need two. A core of the price list costs $0.0408 an hour.
 ends 0 plan queue.yaml --min cost --vary web.replicas=1..6 --for load=300/s && says 'costs \$64 a month:' && says 'storage are \$60 of' && says '^web.replicas=2\.' &&
@@ -50,7 +50,7 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s, trace: false}
 expect: [mean(read) < 25ms]
 YAML
-ends 0 plan shards.yaml --max load --slice 1/4 --effort 300000 && says '^Handles 1[12][0-9]*/s .*; you asked for 800/s'
+ends 0 plan shards.yaml --max load --slice 1/4 --effort 300000 && says '^Handles 1[12][0-9]*/s .*; the scenario has 800/s'
 
 # Two servers, of which one can carry the load alone; one database that cannot fail.
 cat >pair.yaml <<'YAML'
@@ -64,7 +64,7 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s, trace: false}
 expect: ["error_rate(page) < 5%"]
 YAML
-ends 0 plan pair.yaml --survive web && says '^Survives web' && says '^web\[1\] *yes'
+ends 0 plan pair.yaml --survive web && says '^Survives the loss of web' && says '^web\[1\] *yes'
 # Without a health check, a silent server keeps its half of the requests, give or take chance.
 sed -e 's/readiness: {every: 1s}, //' pair.yaml >unchecked.yaml
 ends 1 plan unchecked.yaml --survive web && says '^web\[1\] *NO .*if silent: \(49\|50\|51\)% unanswered'

@@ -165,7 +165,7 @@ class OwnSettings(unittest.TestCase):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}
         self.assertRegex(output_of(scenario_with("redis", fault), "run", "-v"), r"Assumed\sclient:\sredis-py")
         self.assertRegex(output_of(with_library("ioredis", {}, **fault), "run", "-v"), r"Assumed\sclient:\sioredis")
-        self.assertIn("In the model of ioredis",
+        self.assertIn("The simulated ioredis differs",
                       " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
         self.assertNotIn("Assumed", output_of(scenario_with("redis", {}), "run"))
 

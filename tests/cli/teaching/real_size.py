@@ -187,7 +187,7 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
         self.assertEqual([one["text"] for one in lost["lines"]], [lost["text"], *lost["story"]])
         cause, request = lost["lines"][:2]
         self.assertEqual((cause["moment_ns"], cause["components"][0]), (1.5e9, "web"))
-        self.assertIn(f"At {round(request['moment_ns'] / 1e6) / 1000:g}s,", request["text"])
+        self.assertIn(f"at {round(request['moment_ns'] / 1e6) / 1000:g}s went", request["text"])
         self.assertEqual(request["components"][:2], ["readers", "web"])
         self.assertIn("No store keeps", self.round(1, "years", answer)["text"])
 

@@ -20,7 +20,7 @@ cmp one/result.json other/result.json || fail "the bytes depend on the number of
 
 # Equal results differ by nothing; a slower server is a change, found in results and in scenarios alike.
 ends 0 compare one other && says '6 pairs' && says '^mean(page) .* 0s .* equal$'
-! grep -E 'WORSE|better|noise' out || fail "equal results differ"
+! grep -E '  (WORSE|better|noise)$' out || fail "equal results differ"
 ends 0 run small.yaml --out slow --set 'components.web.on.page[0].work.exponential=7ms'
 ends 1 compare one slow && says '^mean(page) .* WORSE$' && says '^FAILED: mean(page) is worse by more than 5%'
 grep '^mean(page)' out >by_folder

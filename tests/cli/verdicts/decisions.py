@@ -111,7 +111,7 @@ def broken_route_ejects_all_servers(napkin):
     file = system({"users": users(20, "front.list"), "editors": users(0.5, "front.preview"), "front": front,
                    "api": service(2, list=[{"work": "3ms"}], preview=[{"fail": "unavailable"}])},
                   [], 20, ["error_rate(list) < 5%"])
-    check_screen(napkin, file, "ejected api[", "front knew no healthy instance of api")
+    check_screen(napkin, file, "stopped using api[", "front knew no healthy instance of api")
     found = explained(napkin, file)
     assert (found["cause"]["kind"], found["cause"]["decision"]) == ("decision", "ejected"), found["cause"]
     assert remedies(found) and all(key.startswith("front.eject") for key in remedies(found)[0]), remedies(found)
@@ -156,7 +156,7 @@ def full_card_leads_to_an_ejection(napkin):
                    "web": service(page=cached("5kB"), story=cached("900kB")), "db": {"kind": "sql"},
                    "objects": {"kind": "cache", "like": "memcached", "replicas": 2, "bandwidth": "100Mbps"}},
                   [{"at": "2s", "set": "crowd.rate", "to": "20/s"}], 8, ["failed(page) == 0"])
-    check_screen(napkin, file, "].network was full", "Callers ejected objects[")
+    check_screen(napkin, file, "].network was full", "Callers stopped using objects[")
     bandwidth, = check_why(napkin, file, "resource", "objects", "objects.bandwidth")
     assert bandwidth.endswith("Gbps") or float(bandwidth.removesuffix("Mbps")) > 144, bandwidth
 
@@ -260,7 +260,7 @@ def single_point_of_failure_needs_a_kill(napkin):
     assert paused["cause"]["event"] == "pause db" and not paused["lost_part"], paused
     assert ["users.timeout"] in [list(one) for one in remedies(paused)[:2]], remedies(paused)
     assert "db is a single point of failure" in killed["lost_part"], killed
-    assert "such as those of" in killed["no_remedy"], killed
+    assert "among them" in killed["no_remedy"], killed
 
 
 def backup_interval_holds_at_any_moment(napkin):

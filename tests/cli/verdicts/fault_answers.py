@@ -318,7 +318,7 @@ expect: [error_rate(save) < 50%]
         self.assertLessEqual(len([line for line in screen.splitlines()[:-1] if line]), 8, screen)
 
     def test_gaps_are_folded_and_the_details_have_them(self):
-        self.ends(call("run", self.TWO), 0, r"\d (more )?notes: -v")
+        self.ends(call("run", self.TWO), 0, r"See -v for \d (more )?notes")
         self.ends(call("run", self.TWO, "-v"), 0, "Large transactions")
 
     def test_it_names_the_next_command(self):

@@ -84,8 +84,8 @@ class LaterFleets(Pairs):
         self.assertRegex(answer, r"web \d+% (9\d(\.\d)?|10\d)/s 100/s")
 
     def test_why_says_that_the_written_load_was_multiplied(self):
-        self.assertIn("poisson (which this run multiplies by 5) is 50/s",
-                      self.napkin(1, "why --load 5x --duration 8s", WEB))
+        self.assertRegex(self.napkin(1, "why --load 5x --duration 8s", WEB),
+                         r"poisson \(which this run multiplies by 5\) were [23]\d/s instead of 50/s")
 
     def test_a_merge_that_will_overload_its_store_is_not_met(self):
         self.assertEqual(self.notices(3, MERGE)["later_overload"], "invalid")
@@ -143,7 +143,7 @@ class Moves(Pairs):
         settings = ("users.arrivals.poisson=70/s", "run.duration=60s", "expect=[lag(jobs) < 3s]",
                     "components.senders={kind: clients, arrivals: {poisson: 38/s}, calls: jobs.publish}",
                     "components.jobs={kind: queue, partitions: 1, consumers: [{call: db.write, workers: 1}]}")
-        self.assertRegex(self.napkin(3, "check", MERGE, *settings), r"reshard goes on until 15h, .* lag\(jobs\) is")
+        self.assertRegex(self.napkin(3, "check", MERGE, *settings), r'reshard" goes on until 15h, .* lag\(jobs\) is')
         self.assertIn("after its cut-over, lag(jobs)", self.napkin(3, "check --exact", MERGE, *settings))
 
     def test_a_failure_hits_the_shards_that_a_long_merge_leaves(self):

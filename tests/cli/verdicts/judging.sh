@@ -55,7 +55,7 @@ ends 1 check late.yaml && says 'MISSED' && says 'kill web[1]' && says 'there was
 ends 1 check late.yaml --junit late.xml && says 'missed: did not happen' late.xml
 ends 1 run late.yaml --quiet
 ends 3 check good.yaml --set run.duration=20s --set users.arrivals.constant=500/s --set 'expect=[rate(page) > 90/s]'
-says 'warning: not stable' err && says 'NOT STABLE: load 1.25 at web'
+says 'warning: not stable' err && says 'NOT STABLE: web[0] has received 500/s since 0s, but its capacity is 400/s'
 ends 3 check late.yaml --set run.duration=500ms --set 'expect=[rate(page) > 1/s]' &&
   says 'warning: this never happens' err
 

@@ -43,7 +43,7 @@ class Pools(Large):
     def test_a_shard_with_a_popular_key_keeps_its_own_load(self):
         """The first of these keys gets 61% of the reads: 6,100/s x 1ms are 76% of 8 cores."""
         text = self.napkin(0, "run --out out", FLEET, *SHORT, "users.key={zipf: {n: 1000, s: 2}}", "db.read=1ms")
-        self.assertRegex(text, r"The busiest part is db\.shard\[\d\]\S*, (7[5-9]|[89]\d)% busy")
+        self.assertRegex(text, r"The busiest part is node 0 of db shard \d, (7[5-9]|[89]\d)% busy")
 
     def test_equal_partitions_have_their_mean_load(self):
         """Each of 200 partitions gets 20 messages a second, and holds them for 20ms and the network."""

@@ -221,7 +221,7 @@ class Resources(Steady):
         for operation in ("read", "write"):
             text = self.napkin(0, "run -v", POOL, "api={kind: sql, replicas: 2, cores: 1, read: 9ms, write: 9ms}",
                                f"web.on.get=[{{call: api.{operation}}}]")
-            self.assertEqual("write read_from: replicas" in text, operation == "read")
+            self.assertEqual("add a replica, and write read_from: replicas" in text, operation == "read")
 
 
 unittest.main()

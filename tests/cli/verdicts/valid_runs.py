@@ -244,7 +244,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
             for notice in checked["notices"]:
                 self.assertTrue(notice["text"] in html.unescape(text.replace("\\", "")), (name, notice))
         self.assertRegex(self.napkin(0, "check", WEB, *settings),
-                         "1 more note: -v .* but napkin ignores front.limit_req")
+                         "See -v for 1 more note. .* but napkin ignores front.limit_req")
 
     def test_searches_keep_the_notices_of_their_runs(self):
         for command, work in (("plan --max load", 20), ("plan --min cost --vary web.replicas=2..3", 20),
@@ -260,7 +260,8 @@ class Outages(Case):
             return self.napkin(status, ["plan", "--survive", "any 1 of db" + limit], STORE, "db.shards=1",
                                "db.replicas=2", "db.fail_over_after=90s", "expect=[p50(write) < 1s]")
 
-        self.assertRegex(survive(0, ""), r"^Survives any 1 of db, but only after an outage of \d\ds .*Cause")
+        self.assertRegex(survive(0, ""),
+                         r"^Survives the loss of any 1 of db, but only after an outage of \d\ds .*Cause")
         self.assertRegex(survive(1, " within 30s"), "^Does not survive.*Cause")
         survive(0, " within 3min")
         survive(2, " within reason")

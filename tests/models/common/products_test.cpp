@@ -128,7 +128,7 @@ run: {duration: 3s}
 )";
   EXPECT_THAT(
       run(system + "timeline: [{at: 1s, pause: \"db.shard[0].primary\"}]").result.warnings(),
-      testing::Contains(testing::HasSubstr("In the model of patroni")));
+      testing::Contains(testing::HasSubstr("The simulated patroni differs")));
   EXPECT_THAT(run(system + "timeline: [{at: 1s, pause: other}]").result.warnings(),
               testing::ElementsAre(testing::StartsWith("\"pause other\" changed nothing")));
 }

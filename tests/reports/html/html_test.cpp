@@ -36,7 +36,7 @@ TEST(HtmlReport, BeginsWithTheVerdictAndItsNumber) {
   const std::string section = answer_section(view_of(example_result()));
   EXPECT_THAT(section,
               HasSubstr("<h1><span class=\"missed\">Missed.</span> 0.14% of send_message requests "
-                        "fail; the limit is 0.1%. This is one run.</h1>"));
+                        "fail; the limit is 0.1%. This is one run; other seeds may differ.</h1>"));
   EXPECT_THAT(section, HasSubstr("99% of send_message requests finish within 200ms"));
   EXPECT_LT(section.find("✕ Missed"), section.find("✓ Met"));
 }

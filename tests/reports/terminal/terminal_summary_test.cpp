@@ -39,25 +39,27 @@ TEST(TerminalSummary, LooksLikeThis) {
                        .full_at = 122,
                        .times_the_load = 1.22};
   EXPECT_EQ(terminal_summary(result, {.folder = "results/peak"}),
-            R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%. This is one run.
-The busiest part is threads.shard[1].primary, 82% busy. Near p99, send_message
-takes 99ms: 61% waiting for threads, 25% work of threads, 10% work of api, 4%
-network.
+            R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%. This is one run;
+other seeds may differ.
+The busiest part is the primary of threads shard 1, 82% busy. At p99,
+send_message takes about 99ms: 61% waiting for threads, 25% work at threads, 10%
+work at api, 4% network.
 
   20.0s  The primary of threads shard 1 died. For 1s, 7 send_message requests
          failed.
   35.0s  The primary of threads shard 1 came back.
 
-  ✗  error_rate(send_message) < 0.1%   0.14%               ████████████┃██▶
-  ?  lost(drafts) == 0                     -
+     objective                        measured  likely range  of the limit
+  ✗  error_rate(send_message) < 0.1%     0.14%                ████████████┃██▶
+  ?  lost(drafts) == 0                       -
     no samples
-  ✓  p99(send_message) < 200ms        99.1ms  98 to 100ms  ██████      │
+  ✓  p99(send_message) < 200ms          99.1ms   98 to 100ms  ██████      │
 
   Claim                             measured     claimed  verdict
   max_throughput(threads.shard[0])    1.2k/s  1k/s +-50%  CONFIRMED
     one MySQL server holds about 1k queries per second (A: choice of database)
 
-  api 25% → threads 82%
+  api 25% busy → threads 82%
 
   send_message    0         20        40 s
   timeline                  ━━━━━━━━ kill threads.shard[1].primary
@@ -67,11 +69,11 @@ network.
   p99                  ▂▂▃▃▃×▄▄▄▄▅▅▅▆▆▆▆▇▇▇▇████ 11ms to 59ms
                   × more than 1% failed
 
-                per second  failed  p50 ms  p99 ms
-  send_message         100   0.14%    50.1    99.2
+                answers/s  failed  p50 ms  p99 ms
+  send_message        100   0.14%    50.1    99.2
 
   Results  results/peak
-  Again    seed 42, fingerprint 0123456789abcdef, 12,345,678 events
+  Run      seed 42, fingerprint 0123456789abcdef, 12,345,678 events
 )");
 }
 

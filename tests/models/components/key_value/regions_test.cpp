@@ -133,7 +133,7 @@ TEST(KeyValueRegions, AChangeDoesNotGoOnWithoutTheOnlyNodeOfARegion) {
   const Outcome outcome =
       in_two_regions("regions: {east: 3, west: 1}, copies: {east: 2, west: 1}, dead_after: 2s",
                      R"([{at: 5s, kill: "kv[1]"}, {at: 6s, add: {to: kv, nodes: 1}}])");
-  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("to kv has not ended")));
+  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("to kv\" has not ended")));
 }
 
 TEST(KeyValueRegions, AnEventForOneNodeHappensInItsRegionOnly) {

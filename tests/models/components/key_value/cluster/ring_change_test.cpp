@@ -70,7 +70,7 @@ TEST(KeyValueRingChange, NeedsMostHostsOfTheControlGroup) {
         "}\n  - {at: 6s, add: {to: kv, nodes: 2}}\n");
   };
   expect_complete(with_one_host(", for: 10s"));
-  EXPECT_THAT(with_one_host("").result.warnings(), ElementsAre(HasSubstr("kv has not ended")));
+  EXPECT_THAT(with_one_host("").result.warnings(), ElementsAre(HasSubstr("kv\" has not ended")));
 }
 
 TEST(KeyValueRingChange, TheLastOfSeveralOrdersHolds) {
@@ -88,7 +88,7 @@ TEST(KeyValueRingChange, ByGossipAllNodesHaveTheSameRingAfterSomePeriods) {
   expect_complete(after_writes("  - {at: 6s, remove: {from: kv, nodes: 1}}\n", "topology: gossip"));
   EXPECT_THAT(after_writes("  - {at: 29s, add: {to: kv, nodes: 2}}\n", "topology: gossip")
                   .result.warnings(),
-              ElementsAre(HasSubstr("kv has not ended")));
+              ElementsAre(HasSubstr("kv\" has not ended")));
 }
 
 TEST(KeyValueRingChange, ByGossipAllOwnersOfAKeyMayLeaveAtOnce) {
@@ -131,7 +131,7 @@ TEST(KeyValueRingChange, WaitsForANodeThatIsDownAndSaysSo) {
   const Outcome outcome = after_writes(
       "  - {at: 6s, add: {to: kv, nodes: 2}}\n"
       "  - {at: 6.5s, kill: \"kv[0]\"}\n");
-  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("kv has not ended")));
+  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("kv\" has not ended")));
   EXPECT_EQ(outcome.value("lost(kv)"), 0);
 }
 
@@ -244,7 +244,7 @@ TEST(KeyValueRingChange, GoesOnSoonAfterANodeIsBack) {
 }
 
 TEST(KeyValueRingChange, WaitsForDeadNodesIfTheOthersAreNotEnough) {
-  const auto unfinished = ElementsAre(HasSubstr("kv has not ended"));
+  const auto unfinished = ElementsAre(HasSubstr("kv\" has not ended"));
   // Its copy of a write may be the only one.
   const std::string one_copy = "r: 3, w: 1, dead_after: 2s";
   const std::string dead = "  - {at: 6s, kill: \"kv[0]\"}\n";
@@ -271,7 +271,7 @@ TEST(KeyValueRingChange, DoesNotAddUpTheTimesInWhichANodeIsDown) {
   - {at: 25s, add: {to: kv, nodes: 1}}
 )",
                                        "dead_after: 10s");
-  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("kv has not ended")));
+  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("kv\" has not ended")));
 }
 
 /// A node cannot reach the control group, but all clients and other nodes can reach it. It comes
