@@ -101,10 +101,6 @@ Task<void> RingChanges::carry_out() {
   const Content now = ring_;
   const auto& ring = now.as<KeyValueRing>();
   const bool copies = ring.stage == KeyValueRing::Stage::kCopy;
-  // An absent node may be up again. Its replies then tell its callers to ask other nodes.
-  for (const NodeId node : ring.absent) {
-    post(control().host(), ring.member(node), adoption());
-  }
   bool are_told = co_await tell_all(adoption());
   if (are_told && copies) {
     are_told = co_await tell_all({.operation = operations_.move, .value = ring.epoch});
@@ -144,9 +140,20 @@ Task<bool> RingChanges::tell_all(Request message) {
       left.push_back(NodeId{number});
     }
   }
+  // An absent node may be up again at any time. Its replies then tell its callers to ask other
+  // nodes.
+  const auto tell_absent = [this] {
+    for (const NodeId node : ring().absent) {
+      post(control().host(), ring().member(node), adoption());
+    }
+  };
+  if (message.operation == operations_.adopt) {
+    tell_absent();
+  }
   Time sent = control().host().kernel().now();
   left = co_await ask(std::move(left), message);
   while (!left.empty() && control().leads()) {
+    tell_absent();
     // A node that copies its keys answers late. It is not down if it answers another message.
     const Time asked = control().host().kernel().now();
     if (co_await go_on_without(co_await ask(left, adoption()), asked)) {

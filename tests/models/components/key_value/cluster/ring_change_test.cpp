@@ -274,6 +274,22 @@ TEST(KeyValueRingChange, DoesNotAddUpTheTimesInWhichANodeIsDown) {
   EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("kv\" has not ended")));
 }
 
+/// The other nodes refuse its calls until the change ends, so it must not coordinate meanwhile.
+TEST(KeyValueRingChange, ANodeThatReturnsDuringALongCopyLearnsThatItIsLeftOut) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 50/s}, calls: kv.put}
+  kv: {kind: key_value, nodes: 4, rows: 1M, copy_rate: 1MB/s, dead_after: 1s}
+run: {duration: 30s}
+timeline:
+  - {at: 1s, kill: "kv[0]", power_fails: true, for: 8s}
+  - {at: 1s, add: {to: kv, nodes: 1}}
+expect: ["failed(put, after 15s) == 0"]
+)");
+  EXPECT_THAT(outcome.result.warnings(), testing::Contains(HasSubstr("add 1 to kv")));
+  EXPECT_EQ(outcome.result.expectations.at(0).value, 0);
+}
+
 /// A node cannot reach the control group, but all clients and other nodes can reach it. It comes
 /// back after the change.
 TEST(KeyValueRingChange, ANodeWithAnOldRingBreaksNoPromise) {
