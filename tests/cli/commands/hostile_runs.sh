@@ -14,6 +14,8 @@ safe_in_a_log() {
 # Processor time does not grow with the load of the machine; a scenario may keep two threads busy.
 seconds_max=30
 while IFS=$'\t' read -r name wanted words command; do
+  # This scenario takes seconds to start its replicas, and simulator_limit_test.cpp reaches the same limit.
+  [ -z "${NAPKIN_SAMPLE-}" ] || [ "$name" != timeline_add_for_ever ] || continue
   read -ra arguments <<<"$command"
   status=0
   (

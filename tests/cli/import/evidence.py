@@ -27,13 +27,20 @@ def steps(*loads: int) -> list[Request]:
             for step, load in enumerate(loads) for number in range(20 * load)]
 
 
-class Waits(Folder):
+class Case(Folder):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("napkin.schema.json", {})  # Writing the schema takes longer than most imports.
+
+
+class Waits(Case):
     def test_the_overlap_of_spans_shows_a_lock(self) -> None:
         for tagged, facts in ((True, MYSQL), (False, TICKETS)):
             with self.subTest(tagged=tagged):
                 printed = self.create(locked_row(tagged), self.write("f.yaml", facts))
                 self.assertIn("a lock or a pool in mysql that admits 1 at once", printed)
-                self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
+                if tagged or not IS_SAMPLE:
+                    self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
 
     def test_an_event_loop_is_no_lock_of_its_database(self) -> None:
         facts = MYSQL.replace("200, cores: 2", "1, cores: 1").replace("0.36", "8")
@@ -74,7 +81,7 @@ class Waits(Folder):
         self.assertIsNone(self.plan(status=(3,)).get("load"))
 
 
-class HiddenLock(Folder):
+class HiddenLock(Case):
     def setUp(self) -> None:
         """Requests arrive 100 ms apart, so the traces cannot show that they would wait for each other."""
         super().setUp()
@@ -96,12 +103,13 @@ class HiddenLock(Folder):
         self.assertTrue(0.8 * LOCK_CAPACITY < answer["load"] < 80, answer["load"])
         self.assertFalse(answer.get("upper_bound"))
 
+    @not_in_sample
     def test_a_fact_gives_the_places(self) -> None:
         self.create(self.read("traces.json"), self.write("f.yaml", self.read("f.yaml") + "  mysql: {places: 1}"))
         self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
 
 
-class LoadTests(Folder):
+class LoadTests(Case):
     """By its facts, web takes about 750/s."""
 
     has_searched = False  # the sample searches one capacity in each test
@@ -167,10 +175,11 @@ class LoadTests(Folder):
 
     def test_a_test_that_agrees_keeps_the_capacity(self) -> None:
         self.calibrate(self.write("m.csv", HEADER + ",errors (%)\n20,10,12,0\n40,10,12,0\n80,10,12,0\n"))
-        self.assertAlmostEqual(self.plan(CALIBRATED, 20)["load"] / 750, 1, delta=0.2)
+        if not IS_SAMPLE:
+            self.assertAlmostEqual(self.plan(CALIBRATED, 20)["load"] / 750, 1, delta=0.2)
 
 
-class Misses(Folder):
+class Misses(Case):
     def test_five_milliseconds_matter_only_for_a_tight_limit(self) -> None:
         self.write("m.csv", HEADER + "\n10,15,17\n20,15,18\n")
         facts, short = WEB.replace("replicas: 4", "replicas: 1"), ("--set", "run.duration=100s")
@@ -193,7 +202,7 @@ class Misses(Folder):
         self.assertIn("of GET_light was 1ms", self.done.stdout)
 
 
-class Throughput(Folder):
+class Throughput(Case):
     """900 users without a pause keep one core full. They complete 150/s, so a request needs 6.67 ms."""
 
     def scenario(self, cpu: str) -> None:
@@ -219,7 +228,7 @@ class Throughput(Folder):
         self.assertIsNone(self.plan(CALIBRATED, status=(3,)).get("load"))
 
 
-class Mix(Folder):
+class Mix(Case):
     def test_the_fit_sends_the_operations_of_the_test(self) -> None:
         """The test sends only quotes. With the mix of the scenario, the median would be that of the pages."""
         self.write("x.yaml", """napkin: 1
@@ -239,7 +248,7 @@ run: {duration: 60s, warm_up: 1s}
         self.assertEqual(self.value("components.users", CALIBRATED), self.value("components.users"))
 
 
-class Reference(Folder):
+class Reference(Case):
     @unittest.skipIf(IS_SAMPLE, "a search without napkin")
     def test_the_simulator_of_the_planted_systems_agrees_with_theory(self) -> None:
         """In an M/M/1 queue that serves 250/s, p99 is ln 100 / (250/s - load)."""

@@ -5,7 +5,7 @@ import random
 from xml.etree import ElementTree
 
 import logs
-from folder import Folder, main
+from folder import IS_SAMPLE, Folder, main, not_in_sample
 from spans import CLIENT, SERVER, Traces
 
 REDIS = {"db.system": "redis", "server.address": "redis"}
@@ -92,6 +92,7 @@ class Comparison(Folder):
         return self.napkin("compare", self.write("old.json", orders(1)), self.write("new.json", after), "--facts",
                            self.write("facts.yaml", FACTS), "--peak=50/s", "-q", *options, status=(status,))
 
+    @not_in_sample  # The sample of regressions.py has a pair with the same code.
     def test_the_same_code_passes(self):
         self.assertRegex(self.compare(0, orders(2)), "^PASSED.*not the error of the models")
 
@@ -100,13 +101,15 @@ class Comparison(Folder):
         self.assertRegex(said, '^FAILED: GET /orders now runs "select items" 5 times instead of once.*capacity')
         self.assertIn("5 times instead of once", self.read("a.md"))
         self.assertIsNotNone(ElementTree.parse(self.folder / "a.xml").find(".//failure"))
-        self.compare(1, orders(2, queries=5), "--json")
-        lowest, _, highest = json.loads(self.done.stdout)["recordings"]["capacity_ratio"]
-        self.assertTrue(0.05 < lowest < highest < 0.25, (lowest, highest))
+        if not IS_SAMPLE:  # The sample of regressions.py reads the JSON.
+            self.compare(1, orders(2, queries=5), "--json")
+            lowest, _, highest = json.loads(self.done.stdout)["recordings"]["capacity_ratio"]
+            self.assertTrue(0.05 < lowest < highest < 0.25, (lowest, highest))
 
     def test_a_slower_machine_is_no_regression(self):
         self.assertRegex(self.compare(3, orders(2, slowness=1.5)), "^CANNOT TELL.*1.5.*machine or shared code")
-        self.assertIn("5 times", self.compare(1, orders(2, queries=5, slowness=1.5)))
+        if not IS_SAMPLE:
+            self.assertIn("5 times", self.compare(1, orders(2, queries=5, slowness=1.5)))
 
     def test_errors_fail_although_they_raise_the_capacity(self):
         broken = orders(2)

@@ -2,13 +2,15 @@
 
 The count is that of the regressions; twice as many pairs have the same code. The peak is 70% of the capacity, and the
 machine of each recording has another speed. Three seeds in a row share a system, but no recording. reference.py
-measures the capacity with and without each regression.
+measures the capacity with and without each regression. With NAPKIN_SAMPLE, a system has only one pair with the same
+code.
 """
 
 import argparse
 import copy
 import functools
 import json
+import os
 import pathlib
 import random
 import subprocess
@@ -180,7 +182,7 @@ def main() -> int:
     seeds = range(options.first_seed, options.first_seed + 3 * options.count)
     with tempfile.TemporaryDirectory() as scratch:
         verdicts = {seed: compare(options.napkin.resolve(), seed, pathlib.Path(options.keep or scratch) / str(seed))
-                    for seed in seeds}
+                    for seed in seeds if seed % 3 != 2 or "NAPKIN_SAMPLE" not in os.environ}
     same = [verdict for seed, verdict in verdicts.items() if seed % 3 != 0]
     found = [verdict for seed, verdict in verdicts.items() if seed % 3 == 0].count("failed")
     print(f"Of {len(same)} pairs of the same code, {same.count('passed')} pass and {same.count('failed')} fail. "

@@ -16,7 +16,7 @@ import jsonschema
 import yaml
 
 napkin, source = sys.argv[1], pathlib.Path(sys.argv[2])
-MUTANT_STEP = 7 if "NAPKIN_SAMPLE" in os.environ else 1
+SAMPLE_STEP = 7 if "NAPKIN_SAMPLE" in os.environ else 1
 failures = []
 
 
@@ -83,7 +83,7 @@ for path in files:
         fail(f"{path}: {list(error.absolute_path)}: {error.message[:200]}")
     if "help" not in path.parts or "extends" in scenario:
         continue  # the examples of the help have every section, and are small
-    for mutant in itertools.islice(misspelt(scenario), 0, None, MUTANT_STEP):
+    for mutant in itertools.islice(misspelt(scenario), 0, None, SAMPLE_STEP):
         mutants += 1
         if validator.is_valid(mutant):
             # A name of the author's choice is misspelt as a name: the parser takes the map, too.
@@ -101,14 +101,15 @@ kinds = re.findall(r"^  (\w+)", shown, re.M)
 checked = 0
 COMMON_NAMES = {name for line in (source / "models/vocabulary.txt").read_text().splitlines() if line[:1] not in "#"
                 for name in line.split("|")[2].split()}
-for kind in kinds:
+for number, kind in enumerate(kinds):
     keys = schema["definitions"][f"kind_{kind}"]["properties"].keys() - {"kind"}
     # Common names are tried alone, because two names of one key exclude each other.
+    common = sorted(keys & COMMON_NAMES)[number % SAMPLE_STEP::SAMPLE_STEP]
     parts = [{"kind": kind, **{key: None for key in keys - COMMON_NAMES}}]
-    parts += [{"kind": kind, key: None} for key in keys & COMMON_NAMES]
+    parts += [{"kind": kind, key: None} for key in common]
     told = "".join(validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr
                    for part in parts)
-    for key in keys:
+    for key in [*(keys - COMMON_NAMES), *common]:
         checked += 1
         if f'unknown key "{key}"' in told:
             fail(f"{kind}: the schema has the key {key}, the parser has not")

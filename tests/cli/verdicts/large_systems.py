@@ -1,6 +1,7 @@
 """large_systems.py NAPKIN [TEST...]: a large system gets its answers early, and its figures are those of arithmetic."""
 
 import json
+import os
 import unittest
 
 from scenario_case import Case
@@ -59,6 +60,7 @@ expect: [lag(jobs) < 5s]
 
 
 class Searches(Large):
+    @unittest.skipIf("NAPKIN_SAMPLE" in os.environ, "the sample searches this fleet with a hot key")
     def test_the_largest_load_gets_better_and_is_confirmed_on_the_whole_system(self):
         report = self.json(0, "plan --max load", FLEET)
         arithmetic, first = report["so_far"][:2]
