@@ -12,6 +12,7 @@ import time
 import unittest
 
 NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
 # One worker handles 25 jobs a second. The failover leaves 20 jobs for each of its seconds, and 5 a second drain.
 DRAIN = """
@@ -169,7 +170,7 @@ class Agreement(Case):
 class Stops(Case):
     def test_a_signal_keeps_the_verdicts_so_far(self):
         # Reading and building each variant takes most of the time here, so most signals arrive then.
-        for delay in (0, 0.01, 0.02, 0.04):
+        for delay in (0.01,) if IS_SAMPLE else (0, 0.01, 0.02, 0.04):
             with self.start(WEB, "--max=load", "--set=web.replicas=2000", "-j1",
                             env=os.environ | {"NAPKIN_NOTICES": "1"}) as process:
                 self.assertIn("met at 40/s", next(line for line in process.stderr if "so far" in line))

@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 import unittest
 
-from product_runs import NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, scenario_with
+from product_runs import IS_SAMPLE, NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, scenario_with
 
 LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
 SERVERS = {"ioredis": "redis", "lettuce": "redis", "node_postgres": "postgresql", "hikaricp": "postgresql",
@@ -47,21 +47,26 @@ def first_rows(owner):
     return {row["name"]: row for row in reversed(owner.get("settings", []))}.values()
 
 
+def sampled(rows):
+    """The sample has every fourth row of each product and library, beginning with the first."""
+    return rows[::4] if IS_SAMPLE else rows
+
+
 class OwnSettings(unittest.TestCase):
     def test_each_setting_changes_a_key(self):
         for name, owner, scenario in each_owner():
-            for setting in first_rows(owner):
-                if "key" in setting and not setting.keys() & {"when", "implied"}:
-                    with self.subTest(name=name, setting=setting["name"]):
-                        server = setting.get("for", [None])[0]
-                        needs = NEEDS_OF_SETTINGS.get(setting["name"], {})
-                        self.assertNotEqual(values_of(scenario(needs | {setting["name"]: setting["example"]}, server)),
-                                            values_of(scenario(needs, server)))
+            acting = [row for row in first_rows(owner) if "key" in row and not row.keys() & {"when", "implied"}]
+            for setting in sampled(acting):
+                with self.subTest(name=name, setting=setting["name"]):
+                    server = setting.get("for", [None])[0]
+                    needs = NEEDS_OF_SETTINGS.get(setting["name"], {})
+                    self.assertNotEqual(values_of(scenario(needs | {setting["name"]: setting["example"]}, server)),
+                                        values_of(scenario(needs, server)))
 
     def test_an_alias_means_the_same(self):
         for name, owner, scenario in each_owner():
-            for setting in first_rows(owner):
-                for alias in setting.get("aliases", []):
+            for setting in sampled([row for row in first_rows(owner) if "aliases" in row]):
+                for alias in setting["aliases"]:
                     with self.subTest(name=name, alias=alias):
                         server = setting.get("for", [None])[0]
                         self.assertEqual(values_of(scenario({alias: setting["example"]}, server)),

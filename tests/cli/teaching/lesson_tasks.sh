@@ -92,7 +92,8 @@ refused 'change gate.algorithm' token_bucket gate.algorithm=token_bucket
 refused 'gate.burst' token_bucket gate.burst=100
 refused 'change carts.shard_by' hash_ring carts.shard_by=ring
 refused 'change front.balance' slow_server front.balance=least_connections
-solves token_bucket gate.algorithm.script=token_bucket.lua
+# The sample of lessons.sh has this solution.
+[ -n "${NAPKIN_SAMPLE-}" ] || solves token_bucket gate.algorithm.script=token_bucket.lua
 solves hash_ring carts.shard_by.script=hash_ring.lua
 solves slow_server front.balance.script=slow_server.lua
 
@@ -124,14 +125,14 @@ judges solved token_bucket 'local due = math.max(state.due or 0, now) + 0.01
 judges 'utilisation(carts)' hash_ring 'return nodes[1]'
 judges 'moved(carts)' hash_ring 'return nodes[key % #nodes + 1]'
 judges 'moved(carts, after' hash_ring 'return nodes[key % 9 + 1]'
-judges solved hash_ring 'local best = nodes[1]
+[ -n "${NAPKIN_SAMPLE-}" ] || judges solved hash_ring 'local best = nodes[1]
   for _, node in ipairs(nodes) do if hash(key, node.number) > hash(key, best.number) then best = node end end
   return best'
 judges 'p99(page)' slow_server 'return servers[1]'
 judges 'p99(page)' slow_server 'return servers[math.random(#servers)]'
 judges 'p99(page)' slow_server 'repeat turn = (turn or 0) % #servers + 1 until servers[turn].number ~= 3
   return servers[turn]'
-judges solved slow_server 'local best = servers[math.random(#servers)]
+[ -n "${NAPKIN_SAMPLE-}" ] || judges solved slow_server 'local best = servers[math.random(#servers)]
   for _, server in ipairs(servers) do if server.in_flight < best.in_flight then best = server end end return best'
 
 # Other commands try any change. A copy without the key is an ordinary scenario, which solves no lesson.

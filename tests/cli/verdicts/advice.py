@@ -6,7 +6,8 @@ import unittest
 
 from scenario_case import Case
 
-SEEDS = (1,) if "NAPKIN_SAMPLE" in os.environ else (1, 2, 3)
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
+SEEDS = (1,) if IS_SAMPLE else (1, 2, 3)
 
 AUDIT = """
 components:
@@ -156,21 +157,32 @@ def harm_of(remedy):
 
 
 class Advice(Case):
+    answers: dict[tuple[str, ...], str] = {}
+
+    def why(self, options, scenario, *settings):
+        """Cases that ask the same question share one search."""
+        question = (f"why {options}", scenario, *settings)
+        if question not in self.answers:
+            self.answers[question] = self.napkin(1, *question)
+        return self.answers[question]
+
     def whys(self, scenario, *settings):
         for seed in SEEDS:
-            yield json.loads(self.napkin(1, f"why --json --seed {seed}", scenario, *settings))["explained"][0]
+            yield json.loads(self.why(f"--json --seed {seed}", scenario, *settings))["explained"][0]
 
     def texts(self, scenario, *settings):
         for seed in SEEDS:
-            yield self.napkin(1, f"why --seed {seed}", scenario, *settings)
+            yield self.why(f"--seed {seed}", scenario, *settings)
 
-    def rankings(self, scenario):
-        """The remedies of why, and then those of --fix, with each seed."""
-        for found in self.whys(scenario):
-            self.assertTrue(found["remedies"], "why has no remedy")
-            yield found["remedies"]
-        for seed in SEEDS:
-            yield json.loads(self.napkin(0, f"plan --fix --json --seed {seed}", scenario))["fixes"]
+    def rankings(self, scenario, sample=("why", "fix")):
+        """The remedies of why, and then those of --fix, with each seed. The sample asks only the named commands."""
+        if not IS_SAMPLE or "why" in sample:
+            for found in self.whys(scenario):
+                self.assertTrue(found["remedies"], "why has no remedy")
+                yield found["remedies"]
+        if not IS_SAMPLE or "fix" in sample:
+            for seed in SEEDS:
+                yield json.loads(self.napkin(0, f"plan --fix --json --seed {seed}", scenario))["fixes"]
 
     def offered(self, setting, remedies):
         by_setting = {" ".join(one["settings"]): one for one in remedies}
@@ -185,21 +197,22 @@ class Advice(Case):
                     self.assertRegex(harm_of(one), r"\d.* instead of \d")
 
     def test_a_lone_shard_gets_a_replica_and_no_further_shards(self):
-        for remedies in self.rankings(NO_REPLICA):
+        for remedies in self.rankings(NO_REPLICA, sample=["why"]):
             self.assertEqual(remedies[0]["settings"], ["db.replicas=2"])
             self.assertNotIn("db.shards", [key for one in remedies for key in values_of(one)])
 
     def test_one_mistake_in_two_places_is_mended_in_both(self):
-        for scenario in TWO_HEDGES, TWO_HEDGES.replace("200ms", "150ms").replace("400ms", "200ms"):
-            for remedies in self.rankings(scenario):
+        tighter = TWO_HEDGES.replace("200ms", "150ms").replace("400ms", "200ms")
+        for scenario, command in (TWO_HEDGES, "fix"), (tighter, "why"):
+            for remedies in self.rankings(scenario, sample=[command]):
                 self.assertCountEqual(values_of(remedies[0]), [f"web.on.get[{step}].hedge_after" for step in (0, 1)])
 
     def test_a_smaller_quorum_is_offered_with_its_harm(self):
-        for remedies in self.rankings(QUORUM):
+        for remedies in self.rankings(QUORUM, sample=["fix"]):
             self.assertTrue(harm_of(self.offered("db.w=2", remedies)))
 
     def test_fewer_copies_in_sync_are_offered_with_their_harm(self):
-        for remedies in self.rankings(IN_SYNC):
+        for remedies in self.rankings(IN_SYNC, sample=["why"]):
             self.assertTrue(harm_of(self.offered("jobs.in_sync_min=2", remedies)))
 
     def test_a_late_probe_is_shortened_and_not_deleted(self):
@@ -229,7 +242,7 @@ class Advice(Case):
             self.assertGreaterEqual(float(givens["users.arrivals.spikes[0].times"]), 2)
 
     def test_a_move_is_slowed_first(self):
-        for remedies in self.rankings(FAST_COPY):
+        for remedies in self.rankings(FAST_COPY, sample=["fix"]):
             self.assertEqual(list(values_of(remedies[0])), ["timeline[0].with.copy"])
         for text in self.texts(FAST_COPY):
             self.assertIn("Weak setting: timeline[0].with.copy", text)
@@ -249,7 +262,7 @@ class Advice(Case):
             self.assertNotRegex(text, "single point of failure|sql.replicas=")
 
     def test_a_slower_copy_states_its_time(self):
-        self.assertRegex(self.napkin(1, "why", FAST_COPY), r"the move takes longer, about \S+ for its copy")
+        self.assertRegex(next(self.texts(FAST_COPY)), r"the move takes longer, about \S+ for its copy")
 
     def test_retries_through_an_outage_have_a_margin_and_state_their_wait(self):
         text = self.napkin(1, "why", ALL_DOWN)

@@ -1,9 +1,12 @@
 """feature_pairs.py NAPKIN [TEST...]: two features together give the figures that arithmetic predicts."""
 
 import json
+import os
 import unittest
 
 from scenario_case import Case
+
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
 WEB = """
 components:
@@ -127,11 +130,12 @@ class Moves(Pairs):
     def test_each_verdict_has_the_latency_of_the_later_servers(self):
         # Four shards are 40% busy, with a mean of 21ms. Two are 80% busy: 16ms * (1 + 0.8 / 0.4) is 48ms.
         slow = "load=100/s", "expect=[mean(write) < 32ms]", "run.duration=200s"
-        for command, status, time in (("check", 3, "until 16h, and then"), ("why", 3, "until 16h, and then"),
-                                      ("check --exact", 3, "cut-over,"), ("run", None, "cut-over,")):
+        verdicts = (("why", 3, "until 16h, and then"), ("check", 3, "until 16h, and then"),
+                    ("check --exact", 3, "cut-over,"), ("run", None, "cut-over,"))
+        for command, status, time in verdicts[1:] if IS_SAMPLE else verdicts:
             self.assertRegex(self.napkin(status, command, MERGE, *slow), time + r" mean\(write\) is (4[4-9]|5[0-3])")
         self.assertIn("undecided", self.napkin(3, "check --effort 0", MERGE, *slow, "expect=[mean(write) < 60ms]"))
-        self.napkin(0, "check", MERGE, *slow, "expect=[mean(write) < 60ms]")
+        self.napkin(0, "check --effort 2M" if IS_SAMPLE else "check", MERGE, *slow, "expect=[mean(write) < 60ms]")
         self.check(0, MERGE, *slow, 'expect=["mean(write, before 100s) < 32ms"]')
 
     def test_the_cheapest_fleet_has_the_cores_for_the_later_servers(self):

@@ -1,9 +1,12 @@
 """steady_state.py NAPKIN [TEST...]: every command plans the same steady state. The figures follow by arithmetic."""
 
 import json
+import os
 import unittest
 
 from scenario_case import Case
+
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
 # At most 2,000 misses an hour reach an origin that serves 40 a second.
 TILES = """
@@ -105,7 +108,8 @@ class Caches(Steady):
     def test_a_run_begins_as_written_and_the_advisers_say_so(self):
         self.assertIn("instead of about 99.7%. To start with a warm cache, write warm: settled",
                       self.napkin(1, "run", TILES))
-        for status, command in ((1, "why"), (0, "plan --fix")):
+        advisers = (1, "why"), (0, "plan --fix")
+        for status, command in advisers[1:] if IS_SAMPLE else advisers:
             self.assertIn("Only the start of the run misses", self.napkin(status, command, TILES))
         self.assertEqual(self.notices(0, TILES, "cdn.warm=settled"), {})
 
@@ -159,7 +163,8 @@ class Fleets(Steady):
 
     def test_pods_above_the_maximum_go_at_once_and_are_no_fix(self):
         self.check(1, PODS, "load=90/s", "app.replicas=6")
-        fixes = [one["settings"] for one in self.json(0, "plan --fix", PODS, "load=90/s")["fixes"]]
+        search = "plan --fix --effort 0" if IS_SAMPLE else "plan --fix"
+        fixes = [one["settings"] for one in self.json(0, search, PODS, "load=90/s")["fixes"]]
         self.assertRegex(fixes[0][0], r"^hpa\.to=[56]$")
         self.assertNotIn("app.replicas", str(fixes))
 
