@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <utility>
 
 #include "sim/base/assert.h"
@@ -272,9 +273,17 @@ std::optional<Remedy> Experiments::confirm(Remedy proposal) {
 }
 
 std::optional<Remedy> Experiments::try_together(const std::vector<Candidate>& candidates) {
-  Remedy remedy{.changes = collected(candidates, [](const Candidate& one) {
-                  return Remedy::Change{one, one.values.back()};
-                })};
+  // A key can be a candidate for several reasons, and takes one value.
+  Remedy remedy;
+  std::set<std::string> paths;
+  for (const Candidate& candidate : candidates) {
+    if (paths.insert(candidate.path).second) {
+      remedy.changes.push_back({candidate, candidate.values.back()});
+    }
+  }
+  if (remedy.changes.size() < 2) {
+    return std::nullopt;
+  }
   remedy.turned = turned_in(screen(remedy));
   return remedy.turned.empty() ? std::nullopt : finish(remedy);
 }

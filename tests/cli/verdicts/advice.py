@@ -225,6 +225,7 @@ class Advice(Case):
             self.assertEqual(keys[:1], ["cache.client.timeouts"])
             self.assertNotIn("web.replicas", keys)
             for one in found["remedies"]:
+                self.assertEqual(len(one["settings"]), len(values_of(one)), "a key is set twice")
                 if "cache.ttl" in values_of(one):
                     self.assertRegex(harm_of(one), r"hit_ratio.* instead of \d")
 
