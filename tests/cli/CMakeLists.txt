@@ -52,23 +52,23 @@ add_test(NAME CommandLine.JudgesPullRequests
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.AreMetOnlyForATestedSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
-add_test(NAME Commands.ShareOneSteadyState
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Commands.ShareOneSteadyState
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Verdicts.HoldAfterTheRun
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/after_the_run.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Verdicts.HoldAfterTheRun)
 add_test(NAME Calendar.SkipsOnlyQuietTime
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_time.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Calendar.SkipsOnlyQuietTime)
-add_test(NAME Plans.AnswerForLargeSystems
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Plans.AnswerForLargeSystems
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Plans.AnswerForLargeSystems)
 add_test(NAME Keys.ThatActLateHaveADecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/late_keys.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.LoadWithTheirDefaults
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/settings_load.py $<TARGET_FILE:napkin>)
-add_test(NAME Features.WorkInPairs
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/feature_pairs.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Features.WorkInPairs
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/feature_pairs.py $<TARGET_FILE:napkin>)
 add_test(NAME Stores.ChangeTheirMembers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/members.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
@@ -133,8 +133,8 @@ add_test(NAME CommandLine.WhyFindsTheWeaknessWithOtherSeeds
 napkin_set_tier(long CommandLine.WhyFindsTheWeaknessWithOtherSeeds)
 napkin_add_sampled_test(CommandLine.MovesAreForecastAndPlanned
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
-add_test(NAME Products.TakeTheirOwnSettings
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/own_settings.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Products.TakeTheirOwnSettings
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/own_settings.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.SettingsOfProxiesHaveTheirEffects
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/proxy_effects.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.SettingsOfStoresHaveTheirEffects
@@ -151,8 +151,8 @@ napkin_add_sampled_test(Products.AgreeWithDrillsAndManuals
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
-add_test(NAME CommandLine.PlansWaitForTheSystem
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/patient_trials.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(CommandLine.PlansWaitForTheSystem
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/patient_trials.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Kinds.NeedEventsInProportionToLoadAndFleet
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/linear_events.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
@@ -184,10 +184,13 @@ napkin_set_tier(gate CommandLine.SweepIsTheSameOnSeveralRanks)
 napkin_add_cli_test(CommandLine.DrawsASystemAndItsWeakPoints planning/graph.sh)
 napkin_add_sampled_test(CommandLine.TeachesInLessons
   bash ${CMAKE_CURRENT_SOURCE_DIR}/teaching/lessons.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-napkin_add_cli_test(CommandLine.ProtectsTheTasksOfLessons teaching/lesson_tasks.sh)
+napkin_add_sampled_test(CommandLine.ProtectsTheTasksOfLessons
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/teaching/lesson_tasks.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_add_cli_test(CommandLine.EstimatesWithFormulas planning/estimate.sh)
 napkin_add_cli_test(CommandLine.ShowsHostileTextAsText commands/hostile_text.sh)
-napkin_add_cli_test(CommandLine.SurvivesHostileScenarios commands/hostile_runs.sh)
+napkin_add_sampled_test(CommandLine.SurvivesHostileScenarios
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/commands/hostile_runs.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+set_tests_properties(CommandLine.SurvivesHostileScenarios CommandLine.SurvivesHostileScenarios/all PROPERTIES TIMEOUT 300)
 napkin_add_cli_test(CommandLine.TutorialOfTheReadmeRuns manual/tutorial.sh)
 napkin_add_cli_test(CommandLine.ReadmeShowsWhatItsScenarioPrints manual/readme_sample.sh)
 add_test(NAME CommandLine.SchemaIsCurrent COMMAND ${is_current} schema)
@@ -267,7 +270,7 @@ napkin_add_sampled_test(Import.AnswersToItsEvidence ${import}/evidence.py $<TARG
 add_test(NAME Import.ReadsTheConfigurationOfProducts COMMAND ${import}/configurations.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.ReadsEachSyntaxInAnyLayout COMMAND ${import}/configuration_properties.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.AgreesWithARealProxy COMMAND ${import}/imported_drill.py $<TARGET_FILE:napkin>)
-add_test(NAME Import.FindsCachesAndChangesOfTheCode COMMAND ${import}/recordings.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Import.FindsCachesAndChangesOfTheCode ${import}/recordings.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Import.FindsEachFactOrAsks Import.AnswersToItsEvidence Import.FindsCachesAndChangesOfTheCode)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
@@ -293,7 +296,7 @@ function(napkin_add_generator name script)
 endfunction()
 
 # scripts/generated tries all combinations, and more ordinary scenarios.
-napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 3M long 6M)
+napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 2300k long 6M)
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 5k long 75k)
 # Its budget counts systems.
 napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 15 long 300)
@@ -332,6 +335,7 @@ napkin_add_generator(Generated.WhyAndFixAgree generators/one_adviser.py gate 1 l
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
 napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 1 long 20)
 napkin_add_generator(Generated.RecordingsShowTheirRegressions import/regressions.py gate 1 long 20)
+set_property(TEST Generated.RecordingsShowTheirRegressions/gate APPEND PROPERTY ENVIRONMENT NAPKIN_SAMPLE=1)
 napkin_add_generator(Generated.EstimatesAgreeWithMeteredBills planning/metered_bills.py usual 6 long 60)
 # Its budget counts seeds.
 napkin_add_generator(Generated.ShortVerdictsHoldInLongRuns generators/long_runs.py gate 4 long 200)

@@ -66,11 +66,6 @@ spec: {{template: {{metadata: {{labels: {{app: {name}}}}}, spec: {{{pod}
 class Case(Folder):
     maxDiff = None
 
-    def setUp(self) -> None:
-        """Writing the schema would be the longest part of init, which keeps an existing one."""
-        super().setUp()
-        self.write("napkin.schema.json", {})
-
     def init(self, files: dict[str, str], status: tuple[int, ...] = (0,)) -> str:
         """Writes the files into the folder `stack`, and imports it."""
         for name, text in files.items():

@@ -16,11 +16,6 @@ def zipkin(at: int, number: int, start: int, end: int, kind: str, **more: object
 
 
 class Case(Folder):
-    def setUp(self) -> None:
-        """Writing the schema would be the longest part of init, which keeps an existing one."""
-        super().setUp()
-        self.write("napkin.schema.json", {})
-
     def names(self, kind: str = "service") -> list[str]:
         return sorted(name for name, one in self.value("components").items() if one["kind"] == kind)
 

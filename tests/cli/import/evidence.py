@@ -27,13 +27,7 @@ def steps(*loads: int) -> list[Request]:
             for step, load in enumerate(loads) for number in range(20 * load)]
 
 
-class Case(Folder):
-    def setUp(self) -> None:
-        super().setUp()
-        self.write("napkin.schema.json", {})  # Writing the schema takes longer than most imports.
-
-
-class Waits(Case):
+class Waits(Folder):
     def test_the_overlap_of_spans_shows_a_lock(self) -> None:
         for tagged, facts in ((True, MYSQL), (False, TICKETS)):
             with self.subTest(tagged=tagged):
@@ -81,7 +75,7 @@ class Waits(Case):
         self.assertIsNone(self.plan(status=(3,)).get("load"))
 
 
-class HiddenLock(Case):
+class HiddenLock(Folder):
     def setUp(self) -> None:
         """Requests arrive 100 ms apart, so the traces cannot show that they would wait for each other."""
         super().setUp()
@@ -109,7 +103,7 @@ class HiddenLock(Case):
         self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
 
 
-class LoadTests(Case):
+class LoadTests(Folder):
     """By its facts, web takes about 750/s."""
 
     has_searched = False  # the sample searches one capacity in each test
@@ -179,7 +173,7 @@ class LoadTests(Case):
             self.assertAlmostEqual(self.plan(CALIBRATED, 20)["load"] / 750, 1, delta=0.2)
 
 
-class Misses(Case):
+class Misses(Folder):
     def test_five_milliseconds_matter_only_for_a_tight_limit(self) -> None:
         self.write("m.csv", HEADER + "\n10,15,17\n20,15,18\n")
         facts, short = WEB.replace("replicas: 4", "replicas: 1"), ("--set", "run.duration=100s")
@@ -202,7 +196,7 @@ class Misses(Case):
         self.assertIn("of GET_light was 1ms", self.done.stdout)
 
 
-class Throughput(Case):
+class Throughput(Folder):
     """900 users without a pause keep one core full. They complete 150/s, so a request needs 6.67 ms."""
 
     def scenario(self, cpu: str) -> None:
@@ -228,7 +222,7 @@ class Throughput(Case):
         self.assertIsNone(self.plan(CALIBRATED, status=(3,)).get("load"))
 
 
-class Mix(Case):
+class Mix(Folder):
     def test_the_fit_sends_the_operations_of_the_test(self) -> None:
         """The test sends only quotes. With the mix of the scenario, the median would be that of the pages."""
         self.write("x.yaml", """napkin: 1
@@ -248,7 +242,7 @@ run: {duration: 60s, warm_up: 1s}
         self.assertEqual(self.value("components.users", CALIBRATED), self.value("components.users"))
 
 
-class Reference(Case):
+class Reference(Folder):
     @unittest.skipIf(IS_SAMPLE, "a search without napkin")
     def test_the_simulator_of_the_planted_systems_agrees_with_theory(self) -> None:
         """In an M/M/1 queue that serves 250/s, p99 is ln 100 / (250/s - load)."""

@@ -37,6 +37,7 @@ class Folder(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.folder = pathlib.Path(scratch.name)
+        self.write("napkin.schema.json", {})  # init keeps it; writing the real one takes longer than most imports.
 
     def write(self, name: str, content: object) -> str:
         """Writes a text as it is, traces as OTLP, and other values as JSON."""

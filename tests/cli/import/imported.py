@@ -117,10 +117,6 @@ run: {duration: 60s, warm_up: 1s}
 
 
 class Case(Folder):
-    def setUp(self):
-        super().setUp()
-        self.write("napkin.schema.json", {})  # Writing the schema takes longer than most imports.
-
     def init(self, traces, *facts, status=(0,)):
         traces = self.write("t.jsonl", otlp(flat(traces))) if isinstance(traces, list) else traces
         given = [word for file in facts for word in ("--facts", file)]

@@ -252,6 +252,9 @@ TEST(Mutants, AreRefusedWithKeyAndLineOrValid) {
   Tally tally;
   const std::size_t step = std::getenv("NAPKIN_SAMPLE") != nullptr ? 10 : 1;
   std::size_t seen = 0;
+  const auto is_wanted = [&seen, step, share = share_to_try()](std::size_t index) {
+    return index % kShares == share && seen++ % step == 0;
+  };
   for (const fs::path& file : shipped_scenarios()) {
     Diagnostics diagnostics;
     const Node root = load_file(file, diagnostics);
@@ -259,11 +262,8 @@ TEST(Mutants, AreRefusedWithKeyAndLineOrValid) {
     const bool extends = root.at("extends") || root.at("groups") ||
                          written(root).find(" like: ") != std::string::npos;
     // Questions are free text, and Scenario.VariationsAreValid tries their settings.
-    const std::vector<Mutant> mutants = mutants_of(without_variations(root));
-    for (std::size_t index = share_to_try(); index < mutants.size(); index += kShares) {
-      if (seen++ % step == 0) {
-        judge(mutants[index], file, extends, tally);
-      }
+    for (const Mutant& mutant : mutants_of(without_variations(root), is_wanted)) {
+      judge(mutant, file, extends, tally);
     }
   }
   print(tally);

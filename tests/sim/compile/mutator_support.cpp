@@ -194,7 +194,7 @@ std::vector<std::string> huge(const std::string& text) {
 
 class Mutator {
  public:
-  explicit Mutator(const Node& root) : root_(root) {}
+  Mutator(const Node& root, const MutantChoice& is_wanted) : root_(root), is_wanted_(is_wanted) {}
 
   std::vector<Mutant> all() {
     visit(root_, "");
@@ -236,6 +236,9 @@ class Mutator {
   }
 
   void add(Damage damage, const NodeEntry& entry, const Change& change, std::string words) {
+    if (!is_wanted_(count_++)) {
+      return;
+    }
     Writer writer(change);
     writer.write(root_);
     mutants_.push_back({damage,
@@ -248,13 +251,15 @@ class Mutator {
   }
 
   const Node& root_;
+  const MutantChoice& is_wanted_;
+  std::size_t count_ = 0;
   std::vector<Mutant> mutants_;
 };
 
 }  // namespace
 
-std::vector<Mutant> mutants_of(const Node& root) {
-  return Mutator(root).all();
+std::vector<Mutant> mutants_of(const Node& root, const MutantChoice& is_wanted) {
+  return Mutator(root, is_wanted).all();
 }
 
 std::string written(const Node& root) {

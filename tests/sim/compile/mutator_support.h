@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -30,8 +31,12 @@ struct Mutant {
   std::string change;           ///< "5ms -> -5ms"
 };
 
-/// Every mutant of the scenario: each key with every kind of damage, in some variants.
-[[nodiscard]] std::vector<Mutant> mutants_of(const Node& root);
+/// Tells by its index whether a mutant is wanted. It is asked once for each, in order.
+using MutantChoice = std::function<bool(std::size_t)>;
+
+/// The wanted mutants of the scenario, which has one for each key with every kind of damage, in
+/// some variants.
+[[nodiscard]] std::vector<Mutant> mutants_of(const Node& root, const MutantChoice& is_wanted);
 
 /// The tree as YAML, every key on a line of its own.
 [[nodiscard]] std::string written(const Node& root);
