@@ -170,8 +170,18 @@ Cause cause_of_victims(const ScenarioPlan& plan,
       causes.back().share = share;
     }
   }
+  // Callers try a dead server and its overloaded successor in turn, so chance decides which of them
+  // has more victims. The overload is the reason why the outage lasts.
+  constexpr double kAboutHalf = 0.4;
+  const bool is_prolonged = causes.size() == 2 && causes[0].kind == CauseKind::kFault &&
+                            causes[1].kind == CauseKind::kResource &&
+                            causes[1].share > kAboutHalf &&
+                            causes[0].component == causes[1].component;
+  if (is_prolonged) {
+    std::swap(causes[0], causes[1]);
+  }
   Cause main;
-  if (!causes.empty() && causes.front().share > kMostOfAll) {
+  if (is_prolonged || (!causes.empty() && causes.front().share > kMostOfAll)) {
     main = causes.front();
     causes.erase(causes.begin());
   }
