@@ -116,6 +116,7 @@ scenarios:
   # Mixes of operations, and keys
   - in: clients
     match: &mix {calls|mix|requests|operations: "{m:map}"}
+    each: {of: m, match: {key: "{c}", value: "{s:ratio}"}, write: {call: "{c}", share: "{s}"}}
     write: &requests {requests: "{items}"}
   - in: clients
     match: *mix
