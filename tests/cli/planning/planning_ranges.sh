@@ -19,5 +19,5 @@ PYTHON
 ends 3 plan range.yaml --max load --for load=150/s --effort 500000 && says '^web.on.page\[0\].work.exponential *3ms'
 # 25ms of M/M/1 with two servers and 250/s: one server each is enough at 3ms, two at 5ms, and three at 7ms.
 ends 0 plan range.yaml --min cost --vary web.replicas=1..6 --for load=250/s --effort 500000 &&
-  says '^With the uncertain inputs: \$30 to \$89\. ' && says 'exponential *3ms *\$30 *7ms *\$89$'
+  says '^Over the ranges of the uncertain inputs, the answer is \$30 to \$89\. ' && says 'exponential *3ms *\$30 *7ms *\$89$'
 ends 0 run range.yaml --quiet --out range && says 'range.yaml:5:.*3ms to 7ms stands for 5ms' err

@@ -12,6 +12,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/units.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/scenario/variations.h"
 #include "sim/yaml/loader.h"
@@ -79,7 +80,27 @@ bool is_invented(const std::string& path) {
                                                  "tables",
                                                  "groups",
                                                  "stages"};
-  return std::find(kMaps.begin(), kMaps.end(), parent_of(path)) != kMaps.end();
+  const bool is_of_script = parent_of(path) == "with" && path.starts_with("components.");
+  return is_of_script || std::find(kMaps.begin(), kMaps.end(), parent_of(path)) != kMaps.end();
+}
+
+/// The name that the key had before it was damaged.
+std::string name_before(const Mutant& mutant) {
+  const std::size_t dot = mutant.path.rfind('.');
+  return dot == std::string::npos ? mutant.path : mutant.path.substr(dot + 1);
+}
+
+/// The name of a product's setting matches in any case if it has a hyphen.
+bool differs_in_case(const Mutant& mutant) {
+  return mutant.key.find('-') != std::string::npos &&
+         lower_case(mutant.key) == lower_case(name_before(mutant));
+}
+
+/// True if the scenario says that the damaged setting of a product has no effect.
+bool is_ignored_aloud(const Mutant& mutant, const ScenarioPlan& plan) {
+  return std::ranges::any_of(plan.warnings, [&mutant](const Diagnostic& one) {
+    return one.code == NoticeCode::kIgnoredSetting && one.message.starts_with(mutant.key + ":");
+  });
 }
 
 /// The reason why a value of another type may be valid; empty if there is none.
@@ -137,6 +158,9 @@ std::string reason_to_accept(const Mutant& mutant, bool extends) {
   if (mutant.damage == Damage::kDoubled) {
     return "";
   }
+  if (mutant.damage == Damage::kRenamed && differs_in_case(mutant)) {
+    return "a setting of a product in another case";
+  }
   if (mutant.damage == Damage::kRenamed) {
     const bool is_percentile = mutant.key.find_first_not_of("p0123456789") == std::string::npos;
     return is_invented(mutant.path) ? "a name of the author's choice"
@@ -162,12 +186,6 @@ ScenarioPlan plan_mutant(const Mutant& mutant, const fs::path& file, Diagnostics
   source->folder = file.parent_path().string();
   const ScenarioTree tree = load_scenario(source, {}, diagnostics);
   return diagnostics.empty() ? plan_scenario(tree, diagnostics) : ScenarioPlan{};
-}
-
-/// The name that the key had before it was damaged.
-std::string name_before(const Mutant& mutant) {
-  const std::size_t dot = mutant.path.rfind('.');
-  return dot == std::string::npos ? mutant.path : mutant.path.substr(dot + 1);
 }
 
 /// A message counts if it contains the old or new name of the key and points to the line of the
@@ -219,7 +237,9 @@ void judge(const Mutant& mutant, const fs::path& file, bool extends, Tally& tall
     }
     return;
   }
-  const std::string reason = reason_to_accept(mutant, extends);
+  const std::string reason = is_ignored_aloud(mutant, plan)
+                                 ? "a setting of a product that is ignored with a warning"
+                                 : reason_to_accept(mutant, extends);
   if (reason.empty()) {
     tally.unexplained.push_back(words);
     return;
