@@ -170,12 +170,11 @@ Cause cause_of_victims(const ScenarioPlan& plan,
       causes.back().share = share;
     }
   }
-  // Callers try a dead server and its overloaded successor in turn, so chance decides which of them
-  // has more victims. The overload is the reason why the outage lasts.
-  constexpr double kAboutHalf = 0.4;
+  // Without a primary, callers try the dead server and its successor in turn, so chance decides
+  // which has more victims. If the successor is overloaded, that is why the outage lasts.
   const bool is_prolonged = causes.size() == 2 && causes[0].kind == CauseKind::kFault &&
+                            causes[0].stop.holdup == Holdup::Kind::kNoPrimary &&
                             causes[1].kind == CauseKind::kResource &&
-                            causes[1].share > kAboutHalf &&
                             causes[0].component == causes[1].component;
   if (is_prolonged) {
     std::swap(causes[0], causes[1]);
