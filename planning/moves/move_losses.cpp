@@ -41,7 +41,7 @@ MoveLoss watch_loss(const MoveRuns& runs, const Fault& fault) {
       return std::nullopt;
     }
     const Duration patience =
-        2 * timers_of(scenario.plan, seen).reaction + beyond_timers + fault.length.value_or(0s);
+        2 * timers_of(scenario.plan, seen).of_servers + beyond_timers + fault.length.value_or(0s);
     return loss.pause < patience
                ? std::optional(std::max(kLookEvery, in_whole_seconds(loss.pause / 20)))
                : std::nullopt;

@@ -26,14 +26,16 @@ SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
     const bool fails_over =
         is_hit(component.name()) && !component.profile().are_instances_interchangeable;
     Duration longest = std::min(component.detection, kOfStoreMax);
+    Duration of_servers = longest;
     for (const Fact<Duration>& delay : component.delays) {
-      longest =
-          delay.value <= (fails_over && !component.load &&
-                                  !delay.key.starts_with(component.key + ".client.connections.")
-                              ? kOfStoreMax
-                              : kOfCallerMax)
-              ? std::max(longest, delay.value)
-              : longest;
+      const bool is_of_store = fails_over && !component.load &&
+                               !delay.key.starts_with(component.key + ".client.connections.");
+      if (delay.value <= (is_of_store ? kOfStoreMax : kOfCallerMax)) {
+        longest = std::max(longest, delay.value);
+        if (!delay.key.starts_with(component.key + ".consumers")) {
+          of_servers = std::max(of_servers, delay.value);
+        }
+      }
     }
     std::set<std::string> reached{component.name()};
     add_callees(trial, component.name(), reached);
@@ -41,6 +43,7 @@ SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
       timers.scaling = std::max(timers.scaling, longest);
     } else if (std::ranges::any_of(reached, is_hit)) {
       timers.reaction = std::max(timers.reaction, longest);
+      timers.of_servers = std::max(timers.of_servers, of_servers);
       for (const CallModel& call : component.calls) {
         if (call.timeout && call.timeout->value <= kOfStoreMax) {
           timers.timeout = std::max(timers.timeout, call.timeout->value);

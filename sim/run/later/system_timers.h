@@ -8,6 +8,7 @@ namespace napkin {
 /// The times after which a system acts on the faults of a run.
 struct SystemTimers {
   Duration reaction{0};     ///< the longest timeout, health check or failover that they can start
+  Duration of_servers{0};   ///< the same without the timers of a queue's consumers
   Duration scaling{0};      ///< the longest time of a controller
   Duration probes{0};       ///< until callers send requests to a dead part again
   Duration late_probes{0};  ///< the same, if no trial waits that long
