@@ -82,7 +82,7 @@ test('the promotion of first/failover is found with the keyboard', async () => {
   assert.match(await text('[data-view=rows] .status'), /no leader, node 0 down/);
   assert.match(await text('.rate'), /all fail/);
   for (let step = 0; step < 10 && !/promoted/.test(await text('.story')); ++step) await page.keyboard.press('Enter');
-  assert.match(await text('.story'), /rows node 1 was promoted, because /);
+  assert.match(await text('.story'), /rows node 1 was promoted to primary, because /);
   assert.ok(Math.abs(await now() - promoted) < 1e-6);
   assert.match(await text('.logs p'), /^node 1 leads in term 2\./);
 });
