@@ -104,10 +104,10 @@ int print_answer(const PlanArguments& arguments,
   }
   if (const Notices& notices = trials.notices(); !notices.all.empty()) {
     // The first lines have told the evidence, and the range of a capacity.
-    const Notices others = notices.only([](const Notice& one) {
+    const bool has_range = std::is_same_v<Report, planning::CapacityReport> && open.names.empty();
+    const Notices others = notices.only([&](const Notice& one) {
       return one.code != NoticeCode::kEvidence &&
-             (one.code != NoticeCode::kLowLoadCpu ||
-              !std::is_same_v<Report, planning::CapacityReport>);
+             (one.code != NoticeCode::kLowLoadCpu || !has_range);
     });
     answer.qualify(verdict == Verdict::kMet ? reports::doubt_clause(others) : "");
     reports::add_notices(others, answer);
