@@ -56,17 +56,18 @@ Traffic traffic_of_month(const ScenarioPlan& plan, double from, double to) {
   });
 }
 
-Traffic traffic_at_peak(const ScenarioPlan& plan) {
-  return Traffic(plan, [](const LoadShape& load, const Profile::Source& source) {
-    return load.curve.empty()
-               ? source.per_second
-               : source.share * std::ranges::max(load.curve, {}, &LoadShape::Point::rate).rate;
-  });
-}
-
 bool has_daily_load(const ScenarioPlan& plan) {
   return std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
     return part.plan.profile.load && part.plan.profile.load->day > Duration{0};
+  });
+}
+
+bool has_curve_of_load(const ScenarioPlan& plan) {
+  return std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    return load && std::ranges::any_of(load->curve, [&load](const LoadShape::Point& one) {
+             return one.rate != load->curve.front().rate;
+           });
   });
 }
 

@@ -22,10 +22,10 @@ namespace napkin::planning {
 /// its curve, whichever is longer. `from` and `to` choose a part of that cycle.
 [[nodiscard]] Traffic traffic_of_month(const ScenarioPlan& plan, double from = 0, double to = 1);
 
-/// With each curve at its highest point, and without spikes.
-[[nodiscard]] Traffic traffic_at_peak(const ScenarioPlan& plan);
-
 [[nodiscard]] bool has_daily_load(const ScenarioPlan& plan);
+
+/// True if the rate of some users follows a day, a ramp or another curve.
+[[nodiscard]] bool has_curve_of_load(const ScenarioPlan& plan);
 
 /// The requests per second of a part; of all parts if it is null.
 [[nodiscard]] double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part = nullptr);

@@ -13,7 +13,7 @@ namespace napkin::planning {
 
 std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan) {
   std::optional<FullPart> busiest;
-  for (const ResourceForecast& one : steady_loads(traffic_at_peak(plan)).known) {
+  for (const ResourceForecast& one : steady_loads(Traffic::at_peak(plan)).known) {
     if (!one.bound.may_be_less && !one.rejects && one.load > (busiest ? busiest->busy : 0)) {
       busiest = {one.name, one.load};
     }
@@ -23,7 +23,7 @@ std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan) {
 
 std::optional<FullLoad> full_load(const Trials& trials, const LoadParameter& parameter) {
   const ScenarioPlan plan = trials.whole_plan();
-  const std::vector<FullResource> first = first_full(traffic_at_peak(plan), 1);
+  const std::vector<FullResource> first = first_full(Traffic::at_peak(plan), 1);
   if (first.empty()) {
     return std::nullopt;
   }
@@ -31,7 +31,8 @@ std::optional<FullLoad> full_load(const Trials& trials, const LoadParameter& par
   try {
     const ScenarioPlan at_full =
         trials.whole_plan(parameter.settings(parameter.at_least(full.load)));
-    const double times = requests_of(traffic_at_peak(at_full)) / requests_of(traffic_at_peak(plan));
+    const double times =
+        requests_of(Traffic::at_peak(at_full)) / requests_of(Traffic::at_peak(plan));
     if (times < first.front().times / 2 || times > 2 * first.front().times) {
       return std::nullopt;
     }

@@ -96,7 +96,7 @@ Notices cold_start_notices(const RunResult& written,
 }
 
 std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan, double load) {
-  const Traffic traffic = traffic_at_peak(plan);
+  const Traffic traffic = Traffic::at_peak(plan);
   const SystemModel model(plan);
   std::map<std::string, std::map<std::string, double>> copies;  // these are emptied together
   for (const Traffic::Cache& cache : traffic.caches()) {

@@ -70,7 +70,7 @@ bool is_alike(const SliceReader& read,
   constexpr double kOfCaches = 0.02;  // the hits in a slice differ a little
   try {
     const ScenarioPlan slice = read(parts);
-    const std::vector<ResourceForecast> own = steady_loads(traffic_at_peak(slice)).known;
+    const std::vector<ResourceForecast> own = steady_loads(Traffic::at_peak(slice)).known;
     return std::ranges::all_of(resources, [&](const ResourceForecast& one) {
       const ResourceForecast* const same = find_in(own, one.name, &ResourceForecast::name);
       return same != nullptr &&
@@ -85,7 +85,7 @@ bool is_alike(const SliceReader& read,
 
 std::int64_t parts_for(const ScenarioPlan& whole, Likeness likeness, const SliceReader& read) {
   constexpr int kReadingsMax = 4;
-  const Traffic traffic = traffic_at_peak(whole);
+  const Traffic traffic = Traffic::at_peak(whole);
   const double rate = std::min(requests_of(traffic), 1e9);
   const SystemModel model(whole);
   const std::vector<ResourceForecast> resources = resources_to_match(traffic, likeness);

@@ -80,10 +80,16 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
                        moment_text(full->since),
                        moment_text(std::min(full->until, result.duration)));
   }
+  const bool is_saved = resource != nullptr && resource->saves_for >= result.duration;
+  if (is_saved && resource->demand > 1.05) {
+    return fmt::format("The busiest part is {}: it is used {} times as fast as it is renewed.",
+                       name,
+                       with_prefix(two_digits(resource->demand)));
+  }
   std::string text = fmt::format("The busiest part is {}, {} busy{}",
                                  name,
                                  whole_percent(limit.level),
-                                 result.steady ? "" : " at its peak");
+                                 result.steady || is_saved ? "" : " at its peak");
   // A system that misses an objective has no headroom to promise.
   const bool is_missed =
       find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) != nullptr;

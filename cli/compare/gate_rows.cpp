@@ -186,7 +186,7 @@ std::vector<GateRow> judged_values(const std::vector<Change>& changes,
 double headroom_of(const ScenarioPlan& plan, const RunResult& result) {
   const double mean =
       planning::requests_of(planning::traffic_between(plan, result.warm_up, result.duration));
-  const Traffic peak = planning::traffic_at_peak(plan);
+  const Traffic peak = Traffic::at_peak(plan);
   const double times = mean > 0 ? std::max(planning::requests_of(peak) / mean, 1.0) : 1;
   double level = 0;
   for (const ComponentResult& component : result.components) {

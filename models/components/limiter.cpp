@@ -40,6 +40,17 @@ bool has_windows(const RateLimiter::Options& options) {
   return options.in_batches || policies::traits_of_limiter(options.algorithm).has_windows();
 }
 
+/// The time in which the rate earns the requests that may pass at once.
+Duration saving_time(const RateLimiter::Options& options) {
+  const algorithms::LimiterTraits traits = policies::traits_of_limiter(options.algorithm);
+  if (traits.shape == Shape::kQueue || traits.has_windows()) {
+    return traits.has_windows() ? options.per : Duration{0};
+  }
+  return Law::to_duration(static_cast<double>(options.per.count()) *
+                          static_cast<double>(options.burst.value_or(options.limit)) /
+                          static_cast<double>(options.limit));
+}
+
 structures::AllowanceWatch watch_of(const RateLimiter::Options& options, Time since) {
   return structures::AllowanceWatch(
       {policies::traits_of_limiter(options.algorithm), options.limit, options.per, options.burst},
@@ -123,8 +134,11 @@ Profile RateLimiter::profile(const Options& options) {
   Profile profile = options.host.profile();
   const double rate = static_cast<double>(options.limit) / to_seconds(options.per);
   if (rate > 0 && policies::traits_of_limiter(options.algorithm).shape != Shape::kUnknown) {
-    profile.limits.push_back(
-        {.name = "limit", .use = Profile::Use::kFixed, .each = 1e9 / rate, .key = "limit"});
+    profile.limits.push_back({.name = "limit",
+                              .use = Profile::Use::kFixed,
+                              .each = 1e9 / rate,
+                              .key = "limit",
+                              .saves_for = saving_time(options)});
   }
   profile.settings.push_back({"limit", QuantityKind::kCount});
   for (const CallReference& call : options.to) {
@@ -369,7 +383,8 @@ void RateLimiter::add_resources(Time now, std::vector<ResourceState>& resources)
                        .served = admitted_ever_,
                        .refused = arrived_ever_ - admitted_ever_,
                        .key = {.path = "limit", .value = static_cast<double>(options_.limit)},
-                       .has_stock = has_stock()});
+                       .has_stock = has_stock(),
+                       .saves_for = saving_time(options_)});
 }
 
 void RateLimiter::restart_statistics() {

@@ -10,6 +10,12 @@ namespace {
 /// The bounds of a count are so many standard deviations away from it.
 constexpr double kCountDeviations = 2;
 
+/// So much of a day counts as the whole day.
+constexpr double kWholeDay = 0.99;
+
+/// The rate in a part of a day differs from the mean by about this share.
+constexpr double kSwingOfDay = 0.5;
+
 }  // namespace
 
 AllowanceWatch::AllowanceWatch(const Options& options, Time since)
@@ -69,11 +75,15 @@ void AllowanceWatch::report_window(double seconds,
                                    SlowProcess& process,
                                    SlowProcesses& processes) const {
   const Time end_of_window = since_ + std::min(per_, kNever);
-  // The start of a run may have used more than the later time, for example to fill a cache.
+  // The start of a run may have used more than the later time, for example to fill a cache. But
+  // only whole days show the mean of a daily load.
   const bool is_open = least_ > 0 && processes.now() < end_of_window;
-  const Mark from = is_open ? earlier_mark_ : Mark{since_};
+  const double days = processes.day() > Duration{0} ? seconds / to_seconds(processes.day()) : 0;
+  const bool has_days = days >= kWholeDay;
+  const Mark from = is_open && !has_days ? earlier_mark_ : Mark{since_};
   const auto used = static_cast<double>(size_ - least_ - from.used);
-  const double noise = kCountDeviations * std::sqrt(used);
+  const double odd_hours = has_days ? std::abs(days - std::round(days)) / days : 0;
+  const double noise = kCountDeviations * std::sqrt(used) + kSwingOfDay * odd_hours * used;
   const double span = std::min(seconds - to_seconds(from.time - since_), to_seconds(per_));
   const double allowed =
       static_cast<double>(size_ - from.used) / to_seconds(end_of_window - from.time);

@@ -271,6 +271,12 @@ void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   const LoadParameter& load = report.answer.parameter;
   const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
   report.settled = settled_settings(plan);
+  if (load.unit() == unit_of(QuantityKind::kRatio) && has_curve_of_load(plan)) {
+    const Traffic peak = Traffic::at_peak(plan);
+    for (const Traffic::Source& source : peak.sources()) {
+      report.peak_rate += source.part->plan.profile.load ? source.per_second : 0;
+    }
+  }
   // Arithmetic scales all users together, so the parameter must do the same.
   const double usual = requests_of_users(trials.whole_plan()) / load.value();
   if (std::abs(requests_of_users(plan) / *most - usual) < 0.05 * usual) {

@@ -95,6 +95,7 @@ struct CapacityReport {
   std::vector<std::string> settled{};  ///< the overrides for the steady state at `load()`
   std::vector<EmptyCacheLimit> empty_caches{};
   std::vector<PartLimit> limits{};  ///< the components at `load()`, or as near as a run came
+  double peak_rate = 0;  ///< requests per second at `load()`, if that is a share of a curve; else 0
   std::optional<FullLoad> arithmetic{};
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planning/changing_load.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
@@ -34,14 +35,23 @@ Time after_last_change(const RunResult& result) {
   return last ? *last + (result.duration - *last) / 2 : kTimeMax;
 }
 
-/// The mean of a run would hide that a change has left a resource with more work.
-double lasting_share(const ResourceResult& resource, Time change) {
+/// The times of a run that may be busier than its mean.
+struct BusyTimes {
+  Time change;    ///< from here on
+  bool has_peak;  ///< and the peak of a curve of load
+};
+
+/// The mean of a run would hide its busy times.
+double lasting_share(const ResourceResult& resource, BusyTimes times) {
   constexpr std::size_t kWindowsMin = 5;
+  if (times.has_peak) {
+    return std::max(taken_share(resource), peak_of(resource));
+  }
   const Windows& windows = resource.queue.windows();
   double sum = 0;
   std::size_t count = 0;
   for (std::size_t index = 0; index < resource.windows.size(); ++index) {
-    if (windows.begin_of(index) >= change) {
+    if (windows.begin_of(index) >= times.change) {
       sum += static_cast<double>(resource.windows[index].use);
       ++count;
     }
@@ -73,12 +83,13 @@ std::vector<ResourceForecast> forecasts_of_all_fleets(const Traffic& traffic) {
 }
 
 /// Leaves out logs, which have lines of their own.
-std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& component, Time change) {
+std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& component,
+                                                    BusyTimes times) {
   std::optional<BusiestInstance> found;
   for (const InstanceResult& instance : component.instances) {
     for (const ResourceResult& resource : instance.resources) {
       if (resource.name != kLog &&
-          (!found || lasting_share(resource, change) > lasting_share(*found->resource, change))) {
+          (!found || lasting_share(resource, times) > lasting_share(*found->resource, times))) {
         found = {&instance, &resource};
       }
     }
@@ -89,20 +100,20 @@ std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& compo
 }  // namespace
 
 std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& plan, double load) {
-  const Traffic traffic(plan);
-  const Time change = after_last_change(result);
+  const Traffic traffic = Traffic::at_peak(plan);
+  const BusyTimes busy_times{after_last_change(result), has_curve_of_load(plan)};
   std::vector<ResourceForecast> forecasts = forecasts_of_all_fleets(traffic);
   std::erase_if(forecasts, [](const ResourceForecast& one) { return one.bound.may_be_less; });
   std::vector<PartLimit> limits;
   for (const ComponentResult& component : result.components) {
-    const std::optional<BusiestInstance> busiest = busiest_besides_logs(component, change);
+    const std::optional<BusiestInstance> busiest = busiest_besides_logs(component, busy_times);
     if (!busiest || busiest->resource->utilisation <= 0) {
       continue;
     }
     const ResourceResult& resource = *busiest->resource;
     PartLimit limit{.component = component.name,
                     .resource = resource.name,
-                    .busy = lasting_share(resource, change)};
+                    .busy = lasting_share(resource, busy_times)};
     const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
     for (const ResourceForecast& forecast : forecasts) {
       if (is_processor && forecast.servers && forecast.resource != kLog &&

@@ -16,7 +16,8 @@ namespace napkin::planning {
 namespace {
 
 EstimateSection peak_section(const ScenarioPlan& plan) {
-  EstimateSection section = load_section(traffic_at_peak(plan));
+  const Traffic peak = Traffic::at_peak(plan);
+  EstimateSection section = load_section(peak);
   std::vector<std::string> curves;
   for (const ScenarioPlan::Part& part : plan.parts) {
     if (part.plan.profile.load && !part.plan.profile.load->curve.empty()) {
@@ -24,9 +25,12 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
     }
   }
   if (!curves.empty()) {
-    section.notes.insert(
-        section.notes.begin(),
-        fmt::format("This is the peak of the load of {}.", fmt::join(curves, ", ")));
+    const bool saves = std::ranges::any_of(
+        peak.operations(), [](const Traffic::Operation& one) { return one.saved_share < 0.99; });
+    section.notes.insert(section.notes.begin(),
+                         fmt::format("This is the peak of the load of {}.{}",
+                                     fmt::join(curves, ", "),
+                                     saves ? " A quota counts the mean over its interval." : ""));
   }
   if (const double factor = highest_load_factor(plan); factor > 1) {
     section.notes.push_back(

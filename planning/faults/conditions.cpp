@@ -201,7 +201,7 @@ std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& p
       question_.empty() || !std::ranges::all_of(plan.controls, &Control::is_size)
           ? std::vector<FailureCase>()
           : read_failure_cases(plan, {}, question_, reported_by_the_run, Sampling::kBusiest).cases;
-  const Traffic traffic = has_daily_load(plan) ? traffic_at_peak(plan) : Traffic(plan);
+  const Traffic traffic = has_daily_load(plan) ? Traffic::at_peak(plan) : Traffic(plan);
   const SystemModel model(plan);
   std::optional<ForecastLoad> busiest;
   const std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));

@@ -41,7 +41,7 @@ std::map<std::string, double> resource_levels(const ScenarioPlan& plan, const Ru
     }
     if (const Control* const scaler = autoscaler_of(plan, component.name)) {
       levels[component.name + " (cores)"] =
-          busy_instances(traffic_at_peak(plan), *plan.find_part(component.name)) / scaler->to;
+          busy_instances(Traffic::at_peak(plan), *plan.find_part(component.name)) / scaler->to;
     }
   }
   return levels;
@@ -279,7 +279,7 @@ class PlanDetails {
   }
 
   void add_work(const ScenarioPlan& today) {
-    const Traffic traffic = traffic_at_peak(today);
+    const Traffic traffic = Traffic::at_peak(today);
     for (const Traffic::Operation& operation : traffic.operations()) {
       double work = 0;
       for (const Profile::Work& piece : operation.profile->works) {

@@ -57,7 +57,7 @@ LoadDuringMove::LoadDuringMove(const ScenarioPlan& plan, const TimelineMove& mov
   constexpr Duration kLongest = std::chrono::days{60};
   constexpr int kStepsInTime = 50;
   const ScenarioPlan::Part* const part = plan.find_part(move.component);
-  const double peak = requests_of(traffic_at_peak(plan), part);
+  const double peak = requests_of(Traffic::at_peak(plan), part);
   const SystemModel model(plan);
   const bool has_curve = peak > 0 && std::ranges::any_of(model.loads(), [](const LoadShape* load) {
                            return !load->curve.empty();
@@ -120,7 +120,7 @@ MoveDuration LoadDuringMove::duration(const StreamsByLoad& seen) const {
 
 CopyStream calculated_stream(const ScenarioPlan& plan, const TimelineMove& move) {
   CopyStream stream{.bytes = move.plan.bytes, .rate = move.plan.rate};
-  const Traffic traffic = traffic_at_peak(plan);
+  const Traffic traffic = Traffic::at_peak(plan);
   RequestMix mix(traffic);
   double written = 0;  // bytes per second
   for (const Traffic::Operation& operation :

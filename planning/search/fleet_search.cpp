@@ -116,7 +116,7 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
   }
   one.without_price = bill.without_price;
   one.level = examiner_.survival().busiest_forecast(plan).value_or(ForecastLoad{}).load;
-  for (const ResourceForecast& resource : steady_loads(traffic_at_peak(plan)).known) {
+  for (const ResourceForecast& resource : steady_loads(Traffic::at_peak(plan)).known) {
     one.level =
         plan.controls.empty() && !resource.servers ? std::max(one.level, resource.load) : one.level;
   }

@@ -51,6 +51,7 @@ struct ResourceState {
   Int128 ahead_ns = 0;           ///< the work that waits, if `served` is only an estimate
   bool spans_instances = false;  ///< all instances of its component wait for it
   bool has_stock = false;        ///< a Stock covers its use above the capacity
+  Duration saves_for{0};         ///< see Profile::Limit
 };
 
 /// A resource that the processes of a host create, see Host::resources.

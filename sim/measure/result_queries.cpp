@@ -82,9 +82,11 @@ double peak_of(const ResourceResult& resource) {
   // A short window can be fully busy by chance, so neighbouring windows are merged.
   constexpr std::size_t kParts = 16;
   const std::chrono::nanoseconds width = resource.busy.windows().width();
-  const auto second = static_cast<std::size_t>(std::chrono::seconds{1} / width);
+  const auto shortest = static_cast<std::size_t>(
+      std::max<std::chrono::nanoseconds>(std::chrono::seconds{1}, resource.saves_for) / width);
   const std::size_t size = resource.busy.size();
-  const std::size_t joined = std::clamp<std::size_t>(std::max(second, size / kParts), 1, size + 1);
+  const std::size_t joined =
+      std::clamp<std::size_t>(std::max(shortest, size / kParts), 1, size + 1);
   const double capacity = static_cast<double>(std::max<std::int64_t>(resource.capacity, 1));
   double peak = 0;
   for (std::size_t first = 0; first + joined <= size; first += joined) {

@@ -28,8 +28,8 @@ struct BusiestInstance {
 [[nodiscard]] std::optional<BusiestInstance> busiest_instance(const ComponentResult& component);
 [[nodiscard]] std::optional<BusiestInstance> busiest_instance(const RunResult& result);
 
-/// The busy share in the busiest period: a second, or a sixteenth of a longer run. At least the
-/// average.
+/// The busy share in the busiest period: a second, a sixteenth of a longer run, or the time for
+/// which an allowance saves. At least the average.
 [[nodiscard]] double peak_of(const ResourceResult& resource);
 
 /// The busy share to show, 0 to 1: the average of the run. If load or system change, the peak.

@@ -279,7 +279,11 @@ class Forecaster {
                                                        durations_.bound(index)})
                               : std::nullopt);
       } else {
-        add(resource_of(*operation.part, limit), "", rate, hold_of(limit, index));
+        const double share = limit.saves_for > Duration{0} ? operation.saved_share : 1;
+        add(resource_of(*operation.part, limit),
+            "",
+            {share * rate.times, rate.bound},
+            hold_of(limit, index));
       }
     }
     const std::vector<Profile::Work>& works = operation.profile->works;

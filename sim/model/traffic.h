@@ -68,6 +68,8 @@ class Traffic {
     Leeway bound{};                   ///< of `requests`
     std::vector<Frequency> works{};   ///< for each request, as in the profile
     std::vector<Frequency> delays{};  ///< likewise
+    /// Of `requests` at the peak of a day: the mean over the time for which its allowance saves.
+    double saved_share = 1;
   };
 
   struct Cache {
@@ -123,6 +125,9 @@ class Traffic {
 
   /// `plan` must outlive it. Without `rate`, only constant rates count.
   explicit Traffic(const ScenarioPlan& plan, const Rate& rate = {}) : Traffic(plan, rate, true) {}
+
+  /// With each curve at its highest point, and without spikes.
+  [[nodiscard]] static Traffic at_peak(const ScenarioPlan& plan);
 
   /// Only who calls whom, without any rates.
   [[nodiscard]] static Traffic graph_of(const ScenarioPlan& plan) { return {plan, {}, false}; }

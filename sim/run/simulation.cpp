@@ -219,8 +219,10 @@ RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
 
 std::vector<SlowProcess> Simulation::slow_processes(const RunResult& stretch) const {
   SlowProcesses all(stretch.warm_up, stretch.duration);
-  const SlowProcesses declared =
-      declared_phases(components_, instant_of(stretch.warm_up), instant_of(stretch.duration));
+  const SlowProcesses declared = declared_phases(components_,
+                                                 instant_of(stretch.warm_up),
+                                                 instant_of(stretch.duration),
+                                                 repeating_day(plan_, stretch));
   add_on_calendar(declared, world_.calendar().skipped(), all);
   controllers_->report_slow_processes(all);
   add_growing_levels(plan_, stretch, measurement_->courses(), all);

@@ -97,6 +97,9 @@ struct ResourceResult {
   bool spans_instances = false;           // the first instance has it for all of them; likewise
   HoldersWait holders{};                  // likewise
   std::optional<PooledLoad> pool{};       // likewise
+  /// Of an allowance that has never run out: only its mean use over so long a time counts.
+  /// Likewise.
+  std::chrono::nanoseconds saves_for{};
 
   /// The load that a longer run would show: that of its pool, or else its own.
   [[nodiscard]] PooledLoad lasting() const {

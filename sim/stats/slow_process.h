@@ -64,9 +64,13 @@ struct SlowProcess {
 class SlowProcesses {
  public:
   /// The stretch was measured from `since` to `now`.
-  SlowProcesses(Time since, Time now) : seen_until_(since + (now - since) / 5), now_(now) {}
+  SlowProcesses(Time since, Time now, Duration day = Duration{0})
+      : seen_until_(since + (now - since) / 5), now_(now), day_(day) {}
 
   [[nodiscard]] Time now() const { return now_; }
+
+  /// The time after which the load repeats, if the run has covered it. Else 0.
+  [[nodiscard]] Duration day() const { return day_; }
 
   /// True if most of the stretch came after this time, so that it has measured the state that
   /// follows a phase then.
@@ -85,6 +89,7 @@ class SlowProcesses {
  private:
   Time seen_until_;
   Time now_;
+  Duration day_;
   std::string owner_;
   std::vector<SlowProcess> all_;
 };

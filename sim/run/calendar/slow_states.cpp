@@ -69,8 +69,9 @@ CacheFill change_of(const CacheFill& now, const ComponentResult& before) {
 
 SlowProcesses declared_phases(const std::vector<std::unique_ptr<Component>>& components,
                               Time since,
-                              Time now) {
-  SlowProcesses all(since, now);
+                              Time now,
+                              Duration day) {
+  SlowProcesses all(since, now, day);
   for (const auto& component : components) {
     all.set_owner(component->name());
     component->report_slow_processes(all);

@@ -59,7 +59,11 @@ class SlowStates {
 };
 
 /// The phases that the components declare, on the event clock. The statistics began at `since`.
+/// `day` is that of SlowProcesses.
 [[nodiscard]] SlowProcesses declared_phases(
-    const std::vector<std::unique_ptr<Component>>& components, Time since, Time now);
+    const std::vector<std::unique_ptr<Component>>& components,
+    Time since,
+    Time now,
+    Duration day = Duration{0});
 
 }  // namespace napkin

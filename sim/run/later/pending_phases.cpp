@@ -231,7 +231,12 @@ bool has_lasting_rates(const ScenarioPlan& plan, const RunResult& result) {
     return load &&
            (load->is_recorded || (!load->curve.empty() && !repeats) || !load->spikes.empty());
   };
-  const auto passes = [](const TimelineEvent& one) { return one.verb.is_planned || one.until; };
+  // A finished roll has moved work between the instances, but has not changed its amount.
+  const auto passes = [&plan](const TimelineEvent& one) {
+    const bool is_routine = !one.target.empty() && one.outcome.state == EventState::kDone &&
+                            plan.keys.timeline.at(one.entry).verb->leaves_no_change();
+    return !is_routine && (one.verb.is_planned || one.until);
+  };
   return std::ranges::none_of(plan.parts, varies) &&
          std::ranges::none_of(result.timeline, passes) &&
          result.notices.find(NoticeCode::kFillingCache) == nullptr &&

@@ -209,6 +209,7 @@ ResourceResult LoadWatch::result_of(const Line& line) const {
                        .value()};
   result.windows = std::move(levels.windows);
   result.spans_instances = state.spans_instances;
+  result.saves_for = result.refused == 0 ? state.saves_for : Duration{0};
   if (state.credits) {
     result.credits_end = end_of(*state.credits, busy, moments_.back());
   }

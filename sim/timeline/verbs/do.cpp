@@ -95,7 +95,7 @@ struct Do final : TimelineVerb {
   [[nodiscard]] bool leaves_no_change() const override {
     const auto* const order =
         orders.empty() ? nullptr : std::any_cast<MemberOrder>(&orders.begin()->second.keys);
-    return order != nullptr && order->kind == MemberOrder::Kind::kRoll && !order->cores;
+    return action.name == "roll" && (order == nullptr || !order->cores);
   }
 
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {

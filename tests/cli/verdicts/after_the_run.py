@@ -82,6 +82,41 @@ expect: [error_rate(view) < 0.1%]
         self.assertIn("figure", facts)  # a run has shown the miss
         self.checked(0, burstable, "users.arrivals.daily.average=6/s")
 
+    def test_a_quota_counts_the_mean_of_a_day(self):  # 1/s x 30 days are 2.59M; the peak is 1.68/s
+        quota = """
+components:
+  users: {kind: clients, arrivals: {daily: {average: 1/s, day: 2h}}, calls: gate.view, timeout: 2s}
+  gate: {kind: limiter, algorithm: fixed_window, limit: 200k, per: 30d, to: [web.view]}
+  web: {kind: service, replicas: 2, cores: 1, on: {view: [{work: 20ms}]}}
+timeline: [{at: 10min, do: web.roll}]
+run: {duration: 2h}
+expect: [error_rate(view) < 0.1%]
+"""
+        for start in ("0s", "1h"):  # the second half of the run is busier, or quieter
+            begins = f"users.arrivals.daily.start={start}"
+            answer = self.napkin(3, "run", quota, begins)
+            self.assertIn("the allowance of gate is spent after 2.3d", answer)
+            self.assertIn("it is used 13 times as fast as it is renewed", answer)
+            self.assertNotIn("allowance", self.napkin(0, "run", quota, begins, "gate.limit=2.8M"))
+            self.napkin(3, "run", quota, begins, "gate.limit=2.4M")
+        self.assertIn("gate.limit busy 50%", self.napkin(0, "estimate", quota, "gate.limit=5184k"))
+        self.assertRegex(self.napkin(0, "estimate", quota, "gate.limit=120", "gate.per=1min"), "gate.limit busy 84")
+
+    def test_the_parts_are_as_busy_as_at_the_peak_of_the_day(self):  # the peak is 1.68 times the mean
+        day = """
+components:
+  users: {kind: clients, arrivals: {daily: {average: 40/s, day: 4min}}, calls: web.view}
+  web: {kind: service, cores: 1, on: {view: [{work: 10ms}]}}
+run: {duration: 4min}
+expect: [p99(view) < 100ms]
+"""
+        answer = self.napkin(None, "plan --max load --effort 0", day)
+        full = re.search(r"web \d+% (\d+)% (\d+)%", answer)
+        self.assertAlmostEqual(int(full[1]), 148, delta=12)
+        self.assertAlmostEqual(int(full[2]), 148.5, delta=1)
+        share, peak = re.search(r"At ([\d.]+)% of the written load, its peak is ([\d.]+)/s", answer).groups()
+        self.assertAlmostEqual(float(peak) / float(share), 0.674, delta=0.005)
+
     def test_an_overload_by_half_a_percent_is_followed(self):  # after the kill, two servers serve 200/s
         tight = """
 components:

@@ -1,0 +1,124 @@
+#include "reports/planning/capacity_limits.h"
+
+#include <algorithm>
+#include <optional>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/numbers.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin::reports {
+
+using planning::CapacityAnswer;
+using planning::CapacityReport;
+using planning::PartLimit;
+
+namespace {
+
+/// "1.05k/s x 3.6ms = 3.8 of 4 cores".
+std::string arithmetic_text(const PartLimit::Arithmetic& forecast) {
+  const double work_ns = 1e9 * forecast.work_seconds_per_second / forecast.requests_per_second;
+  const std::int64_t cores = forecast.cores;
+  return fmt::format("{} x {} = {} of {} {}",
+                     with_unit(two_digits(forecast.requests_per_second), "1/s"),
+                     duration(two_digits(work_ns)),
+                     fmt::format("{:g}", two_digits(forecast.work_seconds_per_second)),
+                     cores,
+                     cores == 1 ? "core" : "cores");
+}
+
+}  // namespace
+
+Table limits_table(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
+  constexpr std::size_t kRowsMax = 4;
+  constexpr double kWorthARow = 0.05;
+  const std::optional<double> chosen = report.load();
+  Table table(
+      {{chosen ? "At " + printable(answer.parameter.text(answer.parameter.round(*chosen))) : "Part",
+        Table::Align::kLeft,
+        10},
+       {"busy", Table::Align::kRight},
+       {"full at (runs)", Table::Align::kRight},
+       {"(formula)", Table::Align::kRight},
+       {"", Table::Align::kLeft, 20, true}});
+  std::size_t rows = 0;
+  for (const PartLimit& limit : report.limits) {
+    if (limit.busy < kWorthARow || ++rows > kRowsMax) {
+      continue;
+    }
+    const double load = limit.busy * limit.full_at;
+    const auto text = [&](double value) {
+      return printable(answer.parameter.text(answer.parameter.round(value)));
+    };
+    table.add_row({{printable(limit.name())},
+                   {whole_percent(limit.busy)},
+                   {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
+                   {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},
+                   {limit.arithmetic ? arithmetic_text(*limit.arithmetic) : ""}});
+  }
+  return table;
+}
+
+/// A component can be overloaded although its servers are not busy: a queue whose consumers take
+/// one message after the other.
+std::string next_limits_text(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
+  const std::vector<PartLimit>& limits = report.limits;
+  const auto* const missed = answer.first_missed();
+  std::string bottleneck = limits.empty() ? "" : limits.front().name();
+  if (missed != nullptr) {
+    if (const auto& unmet = missed->second.shortfall.unmet;
+        unmet && unmet->invalid == NoticeCode::kLaterOverload) {
+      return "";  // the run has not reached it, and the reason names it
+    }
+    const std::optional<Bottleneck>& limit = missed->second.bottleneck;
+    const std::optional<Overload>& overload = missed->second.shortfall.overload;
+    const auto& run = missed->second.shortfall.run;
+    const bool is_by_rule =
+        run && !run->causes.empty() && run->causes.front().rule && !run->causes.front().limit;
+    if (!overload && (is_by_rule || !limit || limit->level < kBusyMost / 4)) {
+      return "";  // the miss is not due to a resource
+    }
+    if (overload && (!limit || limit->level < kBusyMost / 2)) {
+      bottleneck = overload->component;
+    } else if (limit) {
+      bottleneck = PartLimit{limit->component, limit->resource}.name();
+    }
+  }
+  const auto next = std::ranges::find_if(limits, [&bottleneck](const PartLimit& limit) {
+    return limit.name() != bottleneck && limit.component != bottleneck;
+  });
+  if (next == limits.end() || next->is_shielded) {
+    return bottleneck.empty() ? "" : fmt::format("The bottleneck is {}.", bottleneck);
+  }
+  return fmt::format("The bottleneck is {}; the next limit is {}, at about {}.",
+                     bottleneck,
+                     next->name(),
+                     answer.parameter.text(answer.parameter.round(next->full_at)));
+}
+
+std::string empty_caches_text(const CapacityReport& report) {
+  constexpr std::size_t kNamedMax = 3;
+  std::vector<std::string> sentences = collected(report.empty_caches, [&](const auto& one) {
+    return one.load >= report.load()
+               ? fmt::format("With {} empty, no part is full at this load.", one.cache)
+               : fmt::format(
+                     fmt::runtime(
+                         one.is_allowance
+                             ? "While {} is empty, a load above {} uses {} up faster than it is "
+                               "renewed."
+                             : "While {} is empty, the system carries only {}, which fills {}."),
+                     one.cache,
+                     report.answer.text(report.answer.parameter.round(two_digits(one.load))),
+                     one.resource);
+  });
+  sentences.resize(std::min(sentences.size(), kNamedMax));
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+}  // namespace napkin::reports
