@@ -261,6 +261,10 @@ class FactReader {
     }
   }
 
+  static bool is_of_product(const KeyInMap& key) {
+    return key.written && key.written.mark().origin() == Origin::kProduct;
+  }
+
   static void add_time(const KeyInMap& key, std::vector<Fact<std::optional<Duration>>>& times) {
     if (key.written) {
       const Parsed<Quantity> time = key.quantity();
@@ -271,7 +275,7 @@ class FactReader {
   /// The timers of a product are those with which its real systems run, so they are left out. The
   /// longest parameter of a distribution stands for it.
   void add_period(const KeyInMap& key) {
-    if (key.written && key.written.mark().origin() == Origin::kProduct) {
+    if (is_of_product(key)) {
       return;
     }
     std::int64_t longest = key.quantity().value_or(Quantity{}).whole;
@@ -289,6 +293,9 @@ class FactReader {
     switch (key.info->role) {
       case KeyRole::kLifetime:
         add_time(key, model_.lifetimes);
+        if (is_of_product(key)) {  // it counts as a default
+          model_.lifetimes.back().is_written = false;
+        }
         break;
       case KeyRole::kPause:
         add_time(key, model_.pauses);

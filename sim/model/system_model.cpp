@@ -36,6 +36,15 @@ SystemModel::SystemModel(const ScenarioPlan& plan) : plan_(plan) {
   const PartIndex parts = plan.part_index();
   components_ = collected(
       plan.parts, [&](const ScenarioPlan::Part& part) { return model_of(plan, parts, part); });
+  // A quiet timeout ends only the connections of devices, so it delays nothing without them.
+  const auto has_devices = [](const ComponentModel& one) { return one.profile().has_connections; };
+  if (std::ranges::none_of(components_, has_devices)) {
+    for (ComponentModel& component : components_) {
+      std::erase_if(component.delays, [&component](const Fact<Duration>& delay) {
+        return delay.key == component.key + ".quiet_timeout";
+      });
+    }
+  }
 }
 
 const ComponentModel& SystemModel::of(const ScenarioPlan::Part& part) const {

@@ -277,6 +277,7 @@ void declare_catching_up(Declaration<ReplicationKeys>& keys) {
       .more_than("0s")
       .acts_unless("replicas", {"1"})
       .acts_unless("replication", {"raft"})
+      .role(KeyRole::kLifetime)
       .help("the log also keeps all changes of this last time, beyond log_size; default: none")
       .setting()
       .more("fault", "the log takes more space");

@@ -280,10 +280,11 @@ void Sql::limit_jump(JumpLimit& limit) const {
     limit.refuse("the rows of " + name() + " have values, which must be simulated");
   }
   const ReplicationKeys& keys = rules().replication;
+  // A dead server returns only by an entry of the timeline, and no jump leads up to such an entry.
   for (const auto& one : members()) {
-    if (const StoreMember& source = primary(one->shard()); (keys.log_length || keys.log_size) &&
-                                                           has_member(one->index()) &&
-                                                           !source.is_followed_by(*one)) {
+    if (const StoreMember& source = primary(one->shard());
+        (keys.log_length || keys.log_size) && has_member(one->index()) && one->host().up() &&
+        !source.is_followed_by(*one)) {
       limit.refuse("a replica of " + name() + " is away, and the log may not reach back to it");
     }
   }

@@ -139,6 +139,7 @@ void add_rare_requests(const ScenarioPlan& plan, SlowProcesses& all) {
 }
 
 /// A timer is pending until it has acted twice. The time to live of a cache has its own arithmetic.
+/// As with its periods, real systems run with the lifetimes of a product.
 void add_timers(const SystemModel& model, bool has_defaults, SlowProcesses& all) {
   for (const ComponentModel& component : model.components()) {
     std::vector<Fact<Duration>> timers = component.periods;
@@ -146,7 +147,8 @@ void add_timers(const SystemModel& model, bool has_defaults, SlowProcesses& all)
       const auto has_it = [&lifetime](const auto& cache) {
         return cache->rules.ttl_seconds == to_seconds(lifetime.value.value_or(0s));
       };
-      if (lifetime.value && std::ranges::none_of(component.profile().caches, has_it)) {
+      if (lifetime.value && lifetime.is_written &&
+          std::ranges::none_of(component.profile().caches, has_it)) {
         timers.push_back({*lifetime.value, lifetime.key, true});
       }
     }
@@ -197,6 +199,15 @@ ResourceWindow last_quarter_of(const ResourceResult& resource) {
   return sum;
 }
 
+/// True if the resource has idled for so long that no backlog can be growing. A server that is just
+/// overloaded idles by chance, but only for about the root of the number of its requests.
+bool has_idled(const ResourceResult& resource, const ResourceWindow& end) {
+  constexpr double kDeviations = 4;
+  const double by_chance = kDeviations / std::sqrt(std::max(static_cast<double>(end.served), 1.0));
+  return static_cast<double>(end.use) <= std::max(kBusyMost, 1 - by_chance) ||
+         (resource.pool && resource.pool->utilisation <= kBusyMost);
+}
+
 /// A resource that hardly idles at the end may be overloaded by so little that the noise of this
 /// run hides it. That is unlikely while it works off a backlog, and impossible if all users wait
 /// for their replies.
@@ -210,7 +221,8 @@ void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcess
       for (const ResourceResult& resource : instance.resources) {
         const ResourceWindow end = last_quarter_of(resource);
         const auto use = static_cast<double>(end.use);
-        if (use > kBusyMost && end.refused == 0 && resource.queue_maximum > resource.capacity) {
+        if (!has_idled(resource, end) && end.refused == 0 &&
+            resource.queue_maximum > resource.capacity) {
           all.add({.type = PhaseType::kBacklogGrows,
                    .subject = component.name,
                    .next_phase = 2 * result.duration,

@@ -130,6 +130,17 @@ expect: [error_rate(view) < 1%]
         self.assertIn("not for long", self.checked(3, tight)["objectives"][0]["reason"])
         self.checked(0, tight, "users.arrivals.poisson=185/s")
 
+    def test_a_fleet_with_room_is_not_followed_for_its_busiest_server(self):  # 40 servers at 93%
+        fleet = """
+components:
+  users: {kind: clients, arrivals: {poisson: 3720/s}, calls: front.view}
+  front: {kind: balancer, balance: random, to: [web.view]}
+  web: {kind: service, replicas: 40, cores: 1, on: {view: [{work: 10ms}]}}
+run: {warm_up: 2s, duration: 10s, replications: 1}
+expect: [error_rate(view) < 1%]
+"""
+        self.assertEqual(self.checked(0, fleet)["later_events"], 0)
+
     def test_the_mean_rate_of_a_quota_is_no_capacity_of_an_empty_cache(self):  # 1,000 misses fit into 100k a day
         cached = """
 components:

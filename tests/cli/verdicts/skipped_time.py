@@ -170,6 +170,21 @@ expect: [lost(db) < 20k]
                 result = self.result(3, store % keys, f"timeline=[{{at: 10min, {event}}}]")
                 self.assertAlmostEqual(result["expectations"][0]["value"], 60_000, delta=1500)
 
+    def test_a_failover_waits_only_for_the_timers_that_react_to_it(self):  # 1.5 x the 30 s of Patroni
+        store = """
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, key: {uniform: {low: 0, high: 1M}}, calls: front.write}
+  front: {like: envoy, to: [db.write]}
+  db: {like: patroni, replicas: 3, rows: 100k, row_bytes: 1kB}
+run: {duration: 20min}
+expect: [error_rate(write) < 5%]
+"""
+        kill = 'timeline=[{at: 10s, kill: "db.shard[0].primary"%s}]'
+        self.assertGreater(self.skipped_seconds(self.result(None, store, kill % "")), 16 * 60)
+        # The writes of its absence decide whether a server that returns needs a full copy.
+        returned = self.result(None, store, kill % ", for: 10min")
+        self.assertTrue(all(one["until_ns"] <= 10e9 or one["since_ns"] >= 610e9 for one in returned["skipped"]))
+
     def test_connections_with_a_largest_age_keep_the_run_exact(self):
         sockets = """
 components:
