@@ -81,10 +81,10 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
                        moment_text(std::min(full->until, result.duration)));
   }
   const bool is_saved = resource != nullptr && resource->saves_for >= result.duration;
-  if (is_saved && resource->demand > 1.05) {
+  if (is_saved && resource->lasting().demand > 1.05) {
     return fmt::format("The busiest part is {}: it is used {} times as fast as it is renewed.",
                        name,
-                       with_prefix(two_digits(resource->demand)));
+                       with_prefix(two_digits(resource->lasting().demand)));
   }
   std::string text = fmt::format("The busiest part is {}, {} busy{}",
                                  name,

@@ -96,7 +96,10 @@ double peak_of(const ResourceResult& resource) {
     }
     peak = std::max(peak, sum / static_cast<double>(joined) / capacity);
   }
-  return std::clamp(peak, resource.utilisation, std::max(1.0, resource.utilisation));
+  const double mean = resource.saves_for > std::chrono::nanoseconds{0}
+                          ? resource.lasting().utilisation
+                          : resource.utilisation;
+  return std::clamp(peak, mean, std::max(1.0, mean));
 }
 
 double level_of(const RunResult& result, const ResourceResult& resource) {

@@ -24,6 +24,7 @@
 #include "sim/run/risks.h"
 #include "sim/run/validity.h"
 #include "sim/run/watch/hidden_overload.h"
+#include "sim/run/whole_days.h"
 #include "sim/spec/evidence_keys.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
@@ -288,6 +289,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   }
   count_whole_requests(plan, result);
   pool_equal_servers(plan, result);
+  average_over_whole_days(plan, result);
   result.bottleneck = find_bottleneck(plan, result);
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
     result.overloads.push_back(*hidden);

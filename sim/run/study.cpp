@@ -324,7 +324,10 @@ RunResult run_study(const ScenarioPlan& plan,
   }
   if (afterwards.includes_timeline) {
     const std::uint64_t spent = further_events(plan, result);
-    afterwards.effort = steering.effort_to_run_on - std::min(steering.effort_to_run_on, spent);
+    // The replications for one close objective must not leave the others untested after the run.
+    const std::uint64_t reserve = steering.effort_to_run_on / 4;
+    afterwards.effort =
+        steering.effort_to_run_on - std::min(steering.effort_to_run_on - reserve, spent);
     afterwards.run_later_servers = [&](const ScenarioPlan& later) {
       Steering until_decided = steering;
       until_decided.fault_runs = FaultRuns::kAsNeeded;

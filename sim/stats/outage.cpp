@@ -212,7 +212,14 @@ double evidence_of_calm(std::span<const ServedWindow> windows,
   if (two.harm.since - one.harm.until < kCalmMin || all.ended - all.harmed() < kLogRatioMin) {
     return 0;
   }
-  if (std::min(one.harmed(), two.harmed()) >= kDenseHarm) {
+  // Skipped time has no harmed requests of its own, so it would look like a calm.
+  const bool has_exact_times =
+      windows[earlier.end - 1].harm_weight == 1 && windows[later.first].harm_weight == 1;
+  const ServedWindow between = sum_of(HarmedPeriod{earlier.end - 1, later.first + 1}.of(windows));
+  if (between.ended == between.harmed()) {
+    return 0;  // no request was served in the gap
+  }
+  if (has_exact_times && std::min(one.harmed(), two.harmed()) >= kDenseHarm) {
     const auto seconds_of = [](const ServedWindow& sum) {
       return seconds_between(sum.harm.since,
                              std::max(sum.harm.until, sum.harm.since + kNoticedDelay));

@@ -179,11 +179,13 @@ void ShardedStore::add_notes(const StoreMember& member, InstanceResult& instance
   if (fail_overs > 0 && &member == &primary(member.shard())) {
     note("promoted to primary", fmt::format("{} failovers of its shard", fail_overs));
   }
-  const Time now = kernel().now();
-  if (member.alone().first) {
+  if (const Periods& alone = member.alone(); alone.first) {
+    const Calendar& calendar = region().world().calendar();
+    const Duration lasting =
+        alone.since ? calendar.date_of(kernel().now()) - calendar.date_of(*alone.since) : 0s;
     note(fmt::format("acknowledged writes without a replica for {}, from {} on",
-                     text_of(member.alone().total(now)),
-                     text_of(*member.alone().first)));
+                     text_of(alone.ended + lasting),
+                     text_of(calendar.date_of(*alone.first))));
   }
   const Duration split = split_brain(member);
   if (split > Duration{0}) {

@@ -130,6 +130,33 @@ expect: [error_rate(view) < 1%]
         self.assertIn("not for long", self.checked(3, tight)["objectives"][0]["reason"])
         self.checked(0, tight, "users.arrivals.poisson=185/s")
 
+    def test_replications_leave_some_effort_for_running_on(self):  # after the kill, two servers serve 100/s
+        tight = """
+components:
+  users: {kind: clients, arrivals: {poisson: 101/s}, calls: front.view}
+  front: {kind: balancer, to: [web.view], check: {every: 200ms, failures: 1}}
+  web: {kind: service, replicas: 3, cores: 1, on: {view: [{work: 20ms}]}}
+timeline: [{at: 5s, kill: "web[0]"}]
+run: {duration: 20s}
+expect: [p99(view) < 900ms, error_rate(view) < 2%]
+"""
+        checked = self.checked(3, tight, effort="400k")
+        self.assertGreater(checked["events"], 390_000)
+        self.assertGreater(checked["later_events"], 0)
+        self.assertIn("not for long", checked["objectives"][1]["reason"])
+
+    def test_half_a_day_more_does_not_change_the_use_of_a_quota(self):  # 1/s x 2 h are 72% of 10,000
+        quota = """
+components:
+  users: {kind: clients, arrivals: {daily: {average: 1/s, day: 2h, start: 1h}}, calls: gate.pass}
+  gate: {kind: limiter, algorithm: fixed_window, limit: 10k, per: 2h}
+run: {duration: 3h}
+expect: [error_rate(pass) < 1%]
+"""
+        for start in ("0s", "1h"):
+            answer = self.napkin(0, "run", quota, f"users.arrivals.daily.start={start}")
+            self.assertAlmostEqual(int(re.search(r"gate.limit, (\d+)% busy", answer)[1]), 72, delta=2)
+
     def test_a_fleet_with_room_is_not_followed_for_its_busiest_server(self):  # 40 servers at 93%
         fleet = """
 components:

@@ -185,6 +185,23 @@ expect: [error_rate(write) < 5%]
         returned = self.result(None, store, kill % ", for: 10min")
         self.assertTrue(all(one["until_ns"] <= 10e9 or one["since_ns"] >= 610e9 for one in returned["skipped"]))
 
+    def test_the_times_of_a_lasting_fault_include_the_skipped_time(self):
+        store = """
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: db.write}
+  db: {kind: sql, like: redis_sentinel, replicas: 2, min-replicas-to-write: 1}
+timeline: [{at: 1h, kill: "db.shard[0].node[1]"}]
+run: {duration: 6h}
+expect: [error_rate(write) < 5%]
+"""
+        for option in ("--skip-quiet", "--exact"):
+            answer = self.napkin(1, f"run {option}", store)
+            self.assertEqual(len(re.findall(r"For \d+s, about", answer)), 1, answer)
+            self.assertRegex(answer, r"For 1(799\d|8000)s, about 180,000 write requests failed")
+        alone = self.napkin(0, "run -v --skip-quiet", store.replace(
+            "redis_sentinel, replicas: 2, min-replicas-to-write: 1", "patroni, replicas: 2, replication: semi_sync"))
+        self.assertRegex(alone, r"without a replica for 179\d\d[.\d]*s, from 36\d\d[.\d]*s on")
+
     def test_connections_with_a_largest_age_keep_the_run_exact(self):
         sockets = """
 components:

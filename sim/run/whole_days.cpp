@@ -1,0 +1,28 @@
+#include "sim/run/whole_days.h"
+
+#include <algorithm>
+
+#include "sim/run/later/pending_phases.h"
+#include "sim/stats/phases.h"
+
+namespace napkin {
+
+void average_over_whole_days(const ScenarioPlan& plan, RunResult& result) {
+  const Duration day = repeating_day(plan, result);
+  if (day <= Duration{0} || result.measured() < day || result.measured() % day == Duration{0}) {
+    return;
+  }
+  const Phase days{result.duration - result.measured() / day * day, result.duration};
+  for (ComponentResult& component : result.components) {
+    for (InstanceResult& instance : component.instances) {
+      for (ResourceResult& resource : instance.resources) {
+        if (resource.saves_for >= day) {
+          const double use = load_in(resource, days).use;
+          resource.pool = PooledLoad{std::min(use, 1.0), use};
+        }
+      }
+    }
+  }
+}
+
+}  // namespace napkin
