@@ -293,7 +293,8 @@ task('a lost round plays on the drawing', async user => {
   const sentence = user.page.locator('#told button', {hasText: 'For example, one'});
   await sentence.click();
   const moment = Number(await user.page.getByLabel('Moment of the run').inputValue());
-  assert.ok(Math.abs(moment - (await sentence.textContent()).match(/^At ([\d.]+)s/)[1]) < 0.001, `at ${moment}s`);
+  const told = (await sentence.textContent()).match(/request at ([\d.]+)s/)[1];
+  assert.ok(Math.abs(moment - told) < 0.001, `at ${moment}s`);
   assert.deepEqual(await user.page.locator('.halo ~ .title').allTextContents(), ['users', 'web']);
   await user.lookTwice('round');
   await user.page.getByLabel('Moment of the run').fill('2');
