@@ -110,9 +110,17 @@ void AllowanceWatch::report_bucket(double seconds,
   if (!still_sinks || used <= std::sqrt(earned)) {
     return;
   }
-  const double excess = (used - kCountDeviations * std::sqrt(earned + used)) / seconds;
+  double excess = (used - kCountDeviations * std::sqrt(earned + used)) / seconds;
   const double all = static_cast<double>(requests_) / to_seconds(processes.now() - since_);
   process.next_phase = time_after(since_, seconds * static_cast<double>(size_) / used);
+  // The night refills what the peak of a day has taken, so only the mean rate lowers it for good.
+  if (least_ > 0 && processes.day() > Duration{0}) {
+    const double sinks = std::min(used / seconds, all - rate_);
+    excess = std::min(excess, sinks - kCountDeviations * std::sqrt(earned + used) / seconds);
+    if (sinks > 0) {
+      process.next_phase = time_after(least_at_, static_cast<double>(least_) / sinks);
+    }
+  }
   // An allowance that has ended may have met only a spike, and the run has counted its harm.
   process.harm_least = least_ > 0 ? std::clamp(excess / all, 0.0, 1.0) : 0;
   process.is_likely_harmless = process.harm_least == 0;

@@ -157,6 +157,20 @@ expect: [error_rate(pass) < 1%]
             answer = self.napkin(0, "run", quota, f"users.arrivals.daily.start={start}")
             self.assertAlmostEqual(int(re.search(r"gate.limit, (\d+)% busy", answer)[1]), 72, delta=2)
 
+    def test_the_night_refills_a_bucket(self):  # a day of 2 h sends 14,400 requests
+        bucket = """
+components:
+  users: {kind: clients, arrivals: {daily: {average: 2/s, day: 2h}}, calls: gate.pass}
+  gate: {kind: limiter, algorithm: token_bucket, limit: 12k, per: 2h}
+run: {duration: 2h}
+expect: [error_rate(pass) < 2%]
+"""
+        hours = float(re.search(r"is spent after ([\d.]+)h", self.napkin(3, "run", bucket))[1])
+        self.assertAlmostEqual(hours, 9, delta=1.5)  # 2,400 a day of the 8,000 that the first day leaves
+        self.checked(3, bucket)
+        self.assertNotIn("allowance", self.napkin(0, "run", bucket, "gate.limit=17k"))
+        self.checked(0, bucket, "gate.limit=17k")
+
     def test_a_fleet_with_room_is_not_followed_for_its_busiest_server(self):  # 40 servers at 93%
         fleet = """
 components:
