@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import (availability, coverage, faults, figures, instructions, ladder, manual, reference, shows,
+from . import (answers, availability, coverage, faults, figures, instructions, ladder, manual, reference, shows,
                transcripts, trust)
 from .job import ROOT, Job, RenewError
 from .record import Record, read
@@ -43,6 +43,7 @@ PARTS = {
     "availability": Part("the table of availability in docs/accuracy.md", availability.records, True),
     "verdicts": Part("the coverage of objectives in docs/method.md", coverage.of_objectives, True),
     "coverage": Part("the coverage of reported values in docs/method.md", coverage.of_values, True),
+    "answers": Part("tests/cli/verdicts/study/answers.csv; its test allows a fifth more events", answers.records, True),
     "instructions": Part("tests/bench/instructions.csv; --check allows 5% more", instructions.records, True),
 }
 

@@ -54,6 +54,9 @@ add_test(NAME Verdicts.AreMetOnlyForATestedSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Commands.ShareOneSteadyState
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Commands.KeepTheirAnswersAndEvents
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/recorded_answers.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Commands.KeepTheirAnswersAndEvents)
 napkin_add_sampled_test(Verdicts.HoldAfterTheRun
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/after_the_run.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Verdicts.HoldAfterTheRun)
