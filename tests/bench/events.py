@@ -46,6 +46,8 @@ def main(napkin, *arguments):
     names = [one for one in arguments if one != "--record"]
     with RECORD.open() as file:
         recorded = {row["name"]: row for row in csv.DictReader(file)}
+    if unknown := set(names) - inputs().keys():
+        sys.exit(f"expected some of {', '.join(inputs())}, found {', '.join(sorted(unknown))}")
     ratios = {}
     for name, (command, text) in inputs().items():
         if name not in names if names else name in LARGE:
@@ -62,9 +64,17 @@ def main(napkin, *arguments):
             writer = csv.DictWriter(file, ["name", "command", "status", "events"], lineterminator="\n")
             writer.writeheader()
             writer.writerows(recorded.values())
-    median = statistics.median([ratio for name, ratio in ratios.items() if name not in COMMANDS] or [1])
-    print(f"The median recipe needs {median:.2f} times the events.")
-    return int(max(median, ratios.get("helpdesk", 1)) > TIMES_MAX)
+    recipes = [ratio for name, ratio in ratios.items() if name not in COMMANDS]
+    judged = {"the median recipe": statistics.median(recipes) if recipes else None, "helpdesk": ratios.get("helpdesk")}
+    missed = 0
+    for title, ratio in judged.items():
+        if ratio is not None:
+            missed += ratio > TIMES_MAX
+            print(f"{'MISSED' if ratio > TIMES_MAX else 'met':7}{title}: {ratio:.2f} times, of at most {TIMES_MAX}")
+        elif not names:
+            missed += 1
+            print(f"MISSED {title}: not measured, or not in {RECORD.name}")
+    return int(missed > 0)
 
 
 if __name__ == "__main__":

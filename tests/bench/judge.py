@@ -112,6 +112,8 @@ def reading_order(key):
 
 def judge_kernel(rounds):
     print_row("row", "N", "ns", "to bound", "goal", "verdict")
+    if absent := GOALS.keys() - {row for rows in rounds for row, _ in rows}:
+        sys.exit(f"these rows have a goal, but were not measured: {', '.join(sorted(absent))}")
     missed = False
     for group, against in BOUNDS.items():
         print(group)
@@ -253,6 +255,8 @@ def judge_algorithms(rounds):
     print_goal("row", "ns", "usual", "goal", "verdict")
     missed = judge_time(rounds, "owner/ring/1000", "owner/std_map_ring/1000", 100)
     hits = [name for name in rows if name.startswith(("hit/", "get/")) and "/std_" not in name]
+    if not hits:
+        sys.exit("the hits of caches have a goal, but were not measured")
     for name in hits:
         missed |= judge_time(rounds, name, "hit/std_list_lru/" + name.rpartition("/")[2], 50)
     for name in ("place/ketama/10", "place/ketama/100"):

@@ -1,8 +1,8 @@
 """large_plans.py NAPKIN [NAME...]: the events that the answers of `plan` need, from 500 to 1M requests a second.
 
 A NAME is a question (ads-max), a system (ads), or a kind of question (max). Events and answers are the same on every
-machine. A search may exceed its goal only with outages, bursts and runs above 90% busy. It is then marked as late,
-and its first simulated answer must still be in time, unless that is an outage of a system that has no slice.
+machine. An answer is LATE if its first run or its confirmation needs more events than the goal. It is WRONG if it is
+undecided, reports no events, or is too far from the planted limit. Both fail the benchmark.
 The percentage after a load is its distance from the planted limit.
 The NAME theory prints the arithmetic behind the limits on latency instead.
 """
@@ -84,17 +84,16 @@ def judge(napkin: pathlib.Path, name: str) -> bool:
         report = {"events": int(counts[-1].replace(",", "")) if counts else 0}
     events = report.get("events_to_first") or report["events"]
     first = next((one["events"] for one in report.get("so_far", []) if one["has_run"]), 0)
-    is_of_outage = ("the first trials", first) in [(one["runs"], one["events"]) for one in report.get("so_far", [])]
     load, limit = report.get("load"), question.limit
     is_right = ended.returncode in (0, 1) and (not limit or abs((load or 0) / (limit.share * limit.load) - 1) <= 0.05)
-    holds = is_right and (first <= FIRST_EVENTS_MAX or is_of_outage)
-    word = "MISSED" if not holds else "met" if events <= question.events_max and first <= FIRST_EVENTS_MAX else "late"
+    is_in_time = events <= question.events_max and first <= FIRST_EVENTS_MAX
+    word = "WRONG" if not is_right or not events else "met" if is_in_time else "LATE"
     answer = f"{load:,.0f}/s" if load else " ".join(report["fixes"][0]["settings"]) if report.get("fixes") else ""
     if load and limit:
         answer += f", {load / limit.load - 1:+.1%} from {limit.load:,.0f}/s"
     print(f"{word:7}{name:17}{first:12,}{events:13,}{question.events_max:12,.0f}{ended.returncode:7}  {answer}",
           flush=True)
-    return holds
+    return word == "met"
 
 
 def main() -> bool:

@@ -133,6 +133,7 @@ def compare_plans(options):
         print(f"{program}: {run.wall:.0f} s by the clock, {run.cpu:.0f} s of CPU time\n{run.output}", flush=True)
         runs.append(run)
     if not options.older:
+        print("  No goal is judged, because the goal is a ratio to the program of --older.")
         return True
     ratio = runs[1].wall / runs[0].wall
     print(f"  {ratio:.2f} times as fast as the older program; {runs[1].cpu / runs[0].cpu:.2f} in CPU time")
