@@ -20,7 +20,7 @@ void check_capacity(const ScenarioArguments& scenario,
                     SimulateArguments how,
                     const Case& row,
                     RunResult& result) {
-  how.effort = std::min(how.effort, planning::kVariantEffort);
+  how.study.effort = std::min(how.study.effort, kVariantEffort);
   planning::Trials trials = trials_of(scenario, how);
   const Capacity found = planning::load_test_capacity(trials, row.capacity->parameter);
   const bool is_stopped = !trials.stop_reason().empty();

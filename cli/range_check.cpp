@@ -9,7 +9,6 @@
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "sim/base/quantity.h"
-#include "sim/run/stability.h"
 
 namespace napkin::cli {
 
@@ -26,7 +25,6 @@ std::optional<RunResult> result_with(ScenarioArguments scenario,
     return std::nullopt;
   }
   RunResult result = simulate(loaded, file_name_of(scenario), how).result;
-  judge_stability(loaded.plan, result);
   return reports::trouble_of(result).empty() ? std::optional(std::move(result)) : std::nullopt;
 }
 
@@ -34,9 +32,7 @@ void compare_verdicts(const RunResult& middle, const RunResult& result, reports:
   const std::vector<reports::JudgedLine> before = reports::judged_lines(middle);
   end.verdict = Verdict::kMet;
   for (const reports::JudgedLine& line : reports::judged_lines(result)) {
-    if (line.verdict != Verdict::kMet && end.verdict != Verdict::kMissed) {
-      end.verdict = line.verdict;
-    }
+    end.verdict = napkin::worse_of(*end.verdict, line.verdict);
     const auto same =
         std::ranges::find(before, reports::expected_text(line), reports::expected_text);
     if (line.verdict != (same == before.end() ? Verdict::kMet : same->verdict)) {
@@ -54,7 +50,7 @@ std::vector<reports::RangeEnd> check_range_ends(const ScenarioArguments& scenari
                                                 const RunResult& middle,
                                                 SimulateArguments how) {
   // All ends together get the effort of one check.
-  how.effort /= static_cast<int>(std::max<std::size_t>(2 * ranges.size(), 1));
+  how.study.effort /= static_cast<int>(std::max<std::size_t>(2 * ranges.size(), 1));
   how.replay = false;
   std::vector<reports::RangeEnd> ends;
   for (const ValueRange& range : ranges) {

@@ -53,9 +53,10 @@ FinishedRun simulate_on(const Machine& machine,
   warn_of_size(plan);
   const int threads = threads_of(arguments);
   const Duration reading = machine.use().wall;
-  Steering steering = arguments.steering;
+  const Steering& steering = arguments.steering;
+  Study study = arguments.study;
   if (plan.root.at("run").at("replications")) {
-    steering.fault_runs = FaultRuns::kAsNeeded;  // a written number stands
+    study.fault_runs = FaultRuns::kAsNeeded;  // a written number stands
   }
   FinishedRun run;
   {
@@ -85,7 +86,7 @@ FinishedRun simulate_on(const Machine& machine,
                             .history = arguments.record ? &run.history : nullptr,
                             .all_traces = arguments.all_traces,
                             .replay = arguments.replay},
-                           static_cast<std::uint64_t>(arguments.effort),
+                           study,
                            steering);
   }
   run.performance = performance_of(run.result, to_seconds(machine.use().wall - reading), threads);
@@ -159,12 +160,10 @@ planning::Runner runner_of(const ScenarioArguments& scenario,
                            bool keeps_replays) {
   const auto runs = std::make_shared<ConcurrentRuns>();
   const auto run =
-      [=](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+      [=](const CompiledScenario& variant, const Study& study, const Steering& steering) {
         SimulateArguments how = arguments;
-        how.effort = static_cast<int>(effort);
+        how.study = study;
         how.steering = steering;
-        how.steering.fault_runs = arguments.steering.fault_runs;
-        how.steering.may_jump = arguments.steering.may_jump;
         how.replay = keeps_replays;
         RunResult result = runs->run(variant, file_name_of(scenario), how);
         if (!result.complete && Deadline::has_passed()) {
@@ -186,9 +185,10 @@ planning::Runner runner_of(const ScenarioArguments& scenario,
 }
 
 planning::Trials trials_of(const ScenarioArguments& scenario, const SimulateArguments& arguments) {
-  return planning::Trials({.scenario = request_of(scenario),
-                           .runner = runner_of(scenario, arguments),
-                           .effort = static_cast<std::uint64_t>(arguments.effort)});
+  Study study = arguments.study;
+  study.standard = Standard::kPlan;
+  return planning::Trials(
+      {.scenario = request_of(scenario), .runner = runner_of(scenario, arguments), .study = study});
 }
 
 }  // namespace napkin::cli

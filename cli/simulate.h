@@ -23,8 +23,7 @@ struct FinishedRun {
 struct SimulateArguments {
   int threads = 0;  ///< 0: one per core
   bool quiet = false;
-  /// Budget of events for further replications, which run until every objective is decided.
-  int effort = 0;
+  Study study{};
   Steering steering{};
   bool record = false;         ///< the calls to stores in the first replication
   bool all_traces = false;     ///< of the first replication, instead of some
@@ -52,7 +51,7 @@ void add_simulate_options(Command& command, SimulateArguments& arguments);
                                          const SimulateArguments& arguments,
                                          bool keeps_replays = false);
 
-/// The variants of a scenario, with that runner.
+/// The variants of a scenario, with that runner. They are judged by the standard of planning.
 [[nodiscard]] planning::Trials trials_of(const ScenarioArguments& scenario,
                                          const SimulateArguments& arguments);
 

@@ -309,7 +309,7 @@ SelfCheck check_model(const Requests& requests,
                    scenario_text(requests, facts, model, {.name = "check", .has_probe = true}),
                    {fmt::format("run={{{}, budget: {{events: 20M, memory: 900MiB}}}}",
                                 run_length(requests, model, rate_of(requests, facts), wanted))});
-  const RunResult result = options.runner.run(scenario, 0, {});
+  const RunResult result = options.runner.run(scenario, {}, {});
   std::map<std::string, const Operation*> entries;
   for (const Operation& operation : model.operations) {
     if (operation.entries > 0) {

@@ -5,61 +5,33 @@
 #include <functional>
 
 #include "sim/measure/result_queries.h"
+#include "sim/run/bottleneck.h"
 
 namespace napkin::planning {
 
-bool holds(const ExpectationResult& objective) {
-  if (objective.verdict != Verdict::kInconclusive) {
-    return objective.verdict == Verdict::kMet;
-  }
-  if (!objective.value || objective.failed || objective.invalid == NoticeCode::kLaterOverload) {
-    return false;
-  }
-  return objective.comparison.starts_with('<') ? *objective.value <= objective.limit
-                                               : *objective.value >= objective.limit;
+LoadTrial judge_trial(const RunResult& result, Standard standard) {
+  return {.verdict = verdict_of(result, standard),
+          .holds = verdict_of(assess(result), standard) == Verdict::kMet &&
+                   std::ranges::all_of(result.expectations, holds)};
 }
 
-std::optional<FullPart> full_part(const RunResult& result) {
-  std::optional<FullPart> full;
-  if (std::ranges::any_of(result.operations, std::identity(), &OperationResult::closed_loop)) {
-    return full;
-  }
-  for (const ComponentResult& component : result.components) {
-    for (const InstanceResult& instance : component.instances) {
-      for (const ResourceResult& resource : instance.resources) {
-        if (taken_share(resource) > (full ? full->busy : kBusyMost)) {
-          full = {component.name, taken_share(resource)};
-        }
-      }
+void set_aside_intended_rejections(const ScenarioPlan& plan, RunResult& result) {
+  bool has_changed = false;
+  for (ComponentResult& component : result.components) {
+    const auto is_intended = [&](const ResourceResult& resource) {
+      std::erase_if(result.overloads, [&](const Overload& one) {
+        return resource.is_meant_to_reject && one.component == component.name &&
+               one.resource == resource.name;
+      });
+      return resource.is_meant_to_reject;
+    };
+    for (InstanceResult& instance : component.instances) {
+      has_changed = std::erase_if(instance.resources, is_intended) > 0 || has_changed;
     }
   }
-  return full;
-}
-
-LoadTrial judge_load_test(const RunResult& result) {
-  LoadTrial trial{.verdict = Verdict::kMet, .holds = true};
-  if (!result.overloads.empty() || result.notices.find(NoticeCode::kLaterOverload) != nullptr) {
-    return {.verdict = Verdict::kMissed, .holds = false};
+  if (has_changed) {
+    result.bottleneck = find_bottleneck(plan, result);
   }
-  for (const ExpectationResult& objective : result.expectations) {
-    trial.holds = trial.holds && holds(objective);
-    if (objective.verdict == Verdict::kMissed) {
-      trial.verdict = Verdict::kMissed;
-    } else if (objective.verdict == Verdict::kInconclusive && trial.verdict == Verdict::kMet) {
-      trial.verdict = Verdict::kInconclusive;
-    }
-  }
-  return trial;
-}
-
-LoadTrial judge_trial(const RunResult& result) {
-  LoadTrial trial = judge_load_test(result);
-  if (const std::optional<FullPart> full = full_part(result)) {
-    const bool is_missed = trial.verdict == Verdict::kMissed || full->busy >= kAlwaysBusy;
-    trial.verdict = is_missed ? Verdict::kMissed : Verdict::kInconclusive;
-    trial.holds = false;
-  }
-  return trial;
 }
 
 SpanRequests requests_between(const OperationResult& operation, Time since, Time until) {
@@ -116,12 +88,12 @@ std::shared_ptr<const RunResult> summary_of(RunResult result) {
 
 Shortfall shortfall_of(const RunResult& result) {
   Shortfall shortfall{.full = full_part(result)};
-  for (const ExpectationResult* const objective : by_urgency(result)) {
-    if (!shortfall.unmet && objective->verdict != Verdict::kMet) {
-      shortfall.unmet = *objective;
+  for (const ExpectationResult& objective : urgent_lines(result)) {
+    if (!shortfall.unmet && objective.verdict != Verdict::kMet) {
+      shortfall.unmet = objective;
     }
-    if (!shortfall.broken && !holds(*objective)) {
-      shortfall.broken = *objective;
+    if (!shortfall.broken && !holds(objective)) {
+      shortfall.broken = objective;
     }
   }
   if (!result.overloads.empty()) {

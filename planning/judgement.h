@@ -7,32 +7,21 @@
 
 #include "planning/load_search.h"
 #include "sim/kernel/time.h"
+#include "sim/measure/assessment.h"
+#include "sim/measure/result_queries.h"
+#include "sim/spec/scenario_plan.h"
 #include "sim/stats/fullness.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
 
-/// Whether the measured value alone meets the objective.
-[[nodiscard]] bool holds(const ExpectationResult& objective);
+/// The verdict of a run as a trial of a search. Under the standard of planning, the load is
+/// sustained if the objectives hold, no backlog grows, and no resource is full.
+[[nodiscard]] LoadTrial judge_trial(const RunResult& result, Standard standard = Standard::kPlan);
 
-/// The verdict about all objectives together. A part that is still overloaded at the end misses
-/// them, because its queue grows without limit. A load test judges a run in this way.
-[[nodiscard]] LoadTrial judge_load_test(const RunResult& result);
-
-/// The test of stability for all questions: the load is sustained if the objectives hold, no
-/// backlog grows, and no resource is full. A resource that is nearly full leaves it undecided.
-[[nodiscard]] LoadTrial judge_trial(const RunResult& result);
-
-/// A component whose servers are nearly always busy.
-struct FullPart {
-  std::string name;
-  double busy = 0;  ///< utilisation of its busiest instance
-};
-
-/// The busiest component if it is more than 95% busy. Its queue needs longer than the run to build
-/// up (it takes about 1 / (1 - load)^2 times as long as a request), so that the objectives look
-/// better than they are. Nothing in a closed loop, where the users adapt.
-[[nodiscard]] std::optional<FullPart> full_part(const RunResult& result);
+/// Removes the limits that are meant to reject and their overloads, so that the bottleneck of the
+/// result is the next resource. That changes no verdict of planning.
+void set_aside_intended_rejections(const ScenarioPlan& plan, RunResult& result);
 
 struct MonthlyObjective {
   std::string text;

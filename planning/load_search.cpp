@@ -32,7 +32,7 @@ bool is_possible(const LoadTrial& trial) {
   return trial.verdict != Verdict::kMissed;
 }
 
-bool holds(const LoadTrial& trial) {
+bool has_good_values(const LoadTrial& trial) {
   return trial.holds;
 }
 
@@ -63,7 +63,7 @@ Capacity LoadSearch::find() {
 }
 
 Capacity LoadSearch::found() const {
-  return {bracket(holds).below, bracket(is_met).below, bracket(is_possible).above};
+  return {bracket(has_good_values).below, bracket(is_met).below, bracket(is_possible).above};
 }
 
 /// Leaves out the idle trials below the first load that is met.
@@ -100,7 +100,7 @@ std::optional<double> LoadSearch::next_load() const {
   }
   std::optional<double> next;
   double widest = 0;
-  for (const auto& is_good : {is_met, holds, is_possible}) {
+  for (const auto& is_good : {is_met, has_good_values, is_possible}) {
     const Bracket found = bracket(is_good);
     if (!found.below || !found.above) {
       continue;

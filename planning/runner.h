@@ -39,10 +39,8 @@ struct Wait {
 
 /// The services that a search needs from its caller.
 struct Runner {
-  /// Simulates a variant. `effort` is a budget of events for further replications, which run while
-  /// an objective is undecided.
-  std::function<RunResult(const CompiledScenario& variant, std::uint64_t effort, const Steering&)>
-      run;
+  /// Simulates a variant.
+  std::function<RunResult(const CompiledScenario& variant, const Study&, const Steering&)> run;
   /// Reads a variant. Throws ScenarioError.
   std::function<CompiledScenario(const LoadRequest&)> load = [](const LoadRequest& request) {
     return compile_scenario(request);

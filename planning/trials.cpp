@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "planning/changing_load.h"
-#include "planning/full_limiters.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/run/intentions.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::planning {
@@ -149,8 +149,15 @@ RunSize size_of(const RunResult& result) {
 Trials::Trials(Options options)
     : Variants(std::move(options.scenario), options.runner.load, options.may_reduce),
       runner_(std::move(options.runner)),
-      further_events_(options.effort),
-      full_limiters_(full_limiters(whole_plan())) {}
+      study_(options.study),
+      full_limiters_(full_limiters(whole_plan())) {
+  study_.exact_events = kVariantEffort;
+}
+
+Study Trials::study_of_confirmation() const {
+  return study_.with_effort(
+      study_.effort, study_.effort > 0 ? std::max(study_.effort, kStudyOfPlan.later_effort) : 0);
+}
 
 std::optional<FirstLook> Trials::first_look(const std::vector<std::string>& settings) {
   constexpr double kEventsOfLook = 2.6e6;
@@ -170,7 +177,7 @@ std::optional<FirstLook> Trials::first_look(const std::vector<std::string>& sett
                  std::min<Duration>(
                      Law::to_duration(times * static_cast<double>(keys.duration.count())), 1min));
   }
-  RunResult result = completed(run(scenario, 0, {.ends_with_run = true}));
+  RunResult result = completed(run(scenario, study_with(0), {.ends_with_run = true}));
   if (is_still) {
     note_settling(settling_of(result));
   }
@@ -226,13 +233,13 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
     return std::nullopt;
   }
   const double events = events_of_run(plan) * plan.keys.run.replications;
-  Steering steering = saves_events_ ? steering_for(plan) : Steering{.is_decided = is_overloaded};
+  const Steering steering =
+      saves_events_ ? steering_for(plan) : Steering{.is_decided = is_overloaded};
   // Running on begins anew, so it would hardly get beyond a costly stretch.
-  const bool may_run_on = further_events_ > 0 && (!is_stretch || 4 * events < kCheckEffort);
-  steering.effort_to_run_on =
-      may_run_on ? std::max<std::uint64_t>(further_events_, kCheckEffort) : 0;
+  const bool may_run_on = !is_stretch || 4 * events < kCheckEffort;
   expect("Confirming " + subject, events);
-  RunResult result = completed(run(scenario, further_events_, steering));
+  RunResult result = completed(
+      run(scenario, may_run_on ? study_of_confirmation() : study_with(study_.effort), steering));
   if (is_stretch && result.duration < written && outgrows(result) &&
       judge_trial(result).verdict != Verdict::kMissed && settling()->is_proven) {
     note_settling(settling_of(result));  // it has not jumped, so the next run is a long one
@@ -275,7 +282,7 @@ Steering Trials::steering_for(const ScenarioPlan& plan) const {
   // The run at the peak of a costly day decides more than a second day would.
   const auto is_decided = [this, &plan](const RunResult& first) {
     return is_overloaded(first) ||
-           (saves_events_ && has_daily_load(plan) && first.events > further_events_);
+           (saves_events_ && has_daily_load(plan) && first.events > further_events());
   };
   const bool may_run_once = (saves_events_ || plan.keys.timeline.empty()) &&
                             plan.keys.run.replications == kReplicationsFirst && is_large_run(plan);
@@ -283,7 +290,7 @@ Steering Trials::steering_for(const ScenarioPlan& plan) const {
 }
 
 RunResult Trials::run(CompiledScenario& scenario) {
-  return completed(run(scenario, further_events_, steering_for(scenario.plan)));
+  return completed(run(scenario, study_with(study_.effort), steering_for(scenario.plan)));
 }
 
 RunResult Trials::follow(const CompiledScenario& scenario,
@@ -291,14 +298,14 @@ RunResult Trials::follow(const CompiledScenario& scenario,
                          const std::function<bool()>& is_decided) {
   return completed(run(
       scenario,
-      further_events_,
+      study_with(study_.effort),
       {.is_decided = [&](const RunResult& first) { return is_overloaded(first) || is_decided(); },
        .may_run_once = true,
        .pacing = &pacing}));
 }
 
 RunResult Trials::measure(const CompiledScenario& scenario) {
-  return completed(run(scenario, 0, {.ends_with_run = true}));
+  return completed(run(scenario, study_with(0), {.ends_with_run = true}));
 }
 
 void Trials::keep(const Notices& notices) {
@@ -312,7 +319,7 @@ RunResult Trials::run_once(CompiledScenario& scenario,
   RunKeys& keys = scenario.plan.keys.run;
   keys.replications = 1;
   keys.budget.events = std::min(keys.budget.events.value_or(events_max), events_max);
-  RunResult result = run(scenario, 0, {.pacing = pacing, .ends_with_run = true});
+  RunResult result = run(scenario, study_with(0), {.pacing = pacing, .ends_with_run = true});
   if (!result.complete && std::cmp_less(result.events, events_max)) {
     throw SearchStopped(result);
   }
@@ -320,15 +327,15 @@ RunResult Trials::run_once(CompiledScenario& scenario,
 }
 
 RunResult Trials::run(const CompiledScenario& scenario,
-                      std::uint64_t effort,
+                      const Study& study,
                       const Steering& steering) {
   if (!go_on()) {
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
   Steering own = steering;
-  own.exact_events = kVariantEffort;
-  RunResult result = runner_.run(scenario, effort, own);
-  set_aside_limiters(full_limiters_, scenario.plan, result);
+  own.limiters = &full_limiters_;
+  RunResult result = runner_.run(scenario, study, own);
+  set_aside_intended_rejections(scenario.plan, result);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||
            one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
@@ -346,12 +353,8 @@ RunResult Trials::run(const CompiledScenario& scenario,
   };
   if (failed_load_ && load > *failed_load_ * (1 - 1e-6) &&
       std::ranges::none_of(sizes_in(scenario.plan), is_larger) &&
-      judge_load_test(result).verdict != Verdict::kMissed) {
-    ExpectationResult& test = result.expectations.emplace_back();
-    test.text = "the real system";
-    test.verdict = Verdict::kMissed;
-    test.reason =
-        "it has missed the objectives at " + format_quantity(QuantityKind::kRate, *failed_load_);
+      verdict_of(result, Standard::kLoadTest) != Verdict::kMissed) {
+    result.really_failed_at = failed_load_;
   }
   ++effort_.variants;
   effort_.runs += result.replications;

@@ -14,12 +14,6 @@
 
 namespace napkin::planning {
 
-/// Further events for a variant whose verdict is hidden by noise: some seconds of work on one core.
-inline constexpr int kVariantEffort = 3'000'000;
-
-/// The same for the verdict of a scenario, in `check` and in `why`.
-inline constexpr int kCheckEffort = 20'000'000;
-
 /// The facts of a run from which a longer run is planned.
 struct RunSize {
   bool is_steady = true;
@@ -44,8 +38,8 @@ class Trials : public Variants {
   struct Options {
     LoadRequest scenario;
     Runner runner;
-    std::uint64_t effort = 0;  ///< limits the further replications of each variant
-    bool may_reduce = false;   ///< run a smaller version of a large system
+    Study study = {.standard = Standard::kPlan};  ///< of each variant
+    bool may_reduce = false;                      ///< run a smaller version of a large system
   };
 
   /// Throws ScenarioError, also for a slice that does not stand for the whole system.
@@ -110,7 +104,9 @@ class Trials : public Variants {
   [[nodiscard]] const Notices& notices() const { return notices_; }
 
   /// The events that a variant may spend on an open verdict.
-  [[nodiscard]] std::uint64_t further_events() const { return further_events_; }
+  [[nodiscard]] std::uint64_t further_events() const {
+    return static_cast<std::uint64_t>(study_.effort);
+  }
 
   /// Tests an answer on the whole system with its faults, other random numbers, and up to ten times
   /// the length. `size` is that of the variant, and `subject` its name. Nothing if the run would
@@ -156,13 +152,17 @@ class Trials : public Variants {
   [[nodiscard]] const std::string& stop_reason() const { return stop_reason_; }
 
  private:
+  [[nodiscard]] Study study_with(int effort) const { return study_.with_effort(effort); }
+
+  /// The study of a run that confirms an answer. It runs on, unless the user allows no effort.
+  [[nodiscard]] Study study_of_confirmation() const;
   [[nodiscard]] Steering steering_for(const ScenarioPlan& plan) const;
   [[nodiscard]] RunResult run(const CompiledScenario& scenario,
-                              std::uint64_t effort,
+                              const Study& study,
                               const Steering& steering);
 
   Runner runner_;
-  std::uint64_t further_events_;
+  Study study_;
   std::vector<std::string> full_limiters_;
   bool saves_events_ = false;
   std::optional<double> failed_load_;

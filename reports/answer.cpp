@@ -20,6 +20,7 @@
 #include "reports/unseen_harm.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 #include "sim/stats/event_match.h"
 
@@ -268,19 +269,19 @@ const OperationResult* operation_in_question(const RunResult& result) {
 }
 
 std::string next_command(const RunResult& result) {
-  const std::vector<const ExpectationResult*> objectives = by_urgency(result);
-  if (objectives.empty() || !result.complete || objectives.front()->invalid) {
+  const std::vector<ExpectationResult> objectives = urgent_lines(result);
+  if (objectives.empty() || !result.complete || objectives.front().invalid) {
     return "";
   }
-  const Verdict verdict = objectives.front()->verdict;
+  const Verdict verdict = objectives.front().verdict;
   return verdict == Verdict::kMissed                                  ? "why"
          : verdict == Verdict::kInconclusive || is_one_sample(result) ? "check"
                                                                       : "";
 }
 
 Answer answer_of(const RunResult& result) {
-  const std::vector<const ExpectationResult*> objectives = by_urgency(result);
-  const Verdict verdict = objectives.empty() ? Verdict::kMet : objectives.front()->verdict;
+  const std::vector<ExpectationResult> objectives = urgent_lines(result);
+  const Verdict verdict = objectives.empty() ? Verdict::kMet : objectives.front().verdict;
   Answer answer{
       .word = "MET", .colour = Colour::kGreen, .headline = {}, .story = {}, .time_spent = {}};
   const std::string suffering = suffering_text(result);
@@ -288,10 +289,10 @@ Answer answer_of(const RunResult& result) {
     answer.word = "DONE";
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
   } else if (verdict == Verdict::kMissed) {
-    answer = {"MISSED", Colour::kRed, value_and_limit_text(*objectives.front()), {}, {}};
+    answer = {"MISSED", Colour::kRed, value_and_limit_text(objectives.front()), {}, {}};
     answer.headline += is_one_sample(result) ? " This is one run; other seeds may differ." : "";
   } else if (verdict == Verdict::kInconclusive) {
-    const ExpectationResult& first = *objectives.front();
+    const ExpectationResult& first = objectives.front();
     answer = {"INCONCLUSIVE",
               Colour::kYellow,
               (suffering.empty() ? "" : suffering + ". ") + first.text + ": " + first.reason + ".",

@@ -5,6 +5,7 @@
 #include "reports/spread_json.h"
 #include "reports/verdicts.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 
 namespace napkin::reports {
 
@@ -64,7 +65,7 @@ std::string check_json(std::span<const CheckedScenario> scenarios) {
                                    {"later_until_ns", result.later_run.until.count()},
                                    {"fingerprint", result.fingerprint},
                                    {"notices", notices_json(result.notices)},
-                                   {"objectives", collected(result.expectations, objective_json)},
+                                   {"objectives", collected(verdict_lines(result), objective_json)},
                                    {"range_ends", collected(one.range_ends, range_end_json)},
                                    {"row", one.row},
                                    {"runs", result.replications},

@@ -22,6 +22,7 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.complete = result.complete;
   checked.result.incomplete_reason = result.incomplete_reason;
   checked.result.fingerprint = result.fingerprint;
+  checked.result.standard = result.standard;
   checked.result.expectations = result.expectations;
   checked.result.claims = result.claims;
   checked.result.audit = result.audit;

@@ -11,6 +11,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/measure/assessment.h"
 
 namespace napkin::reports {
 
@@ -93,7 +94,7 @@ std::string section(std::span<const CheckedScenario> rows) {
       error.word = "error";
       text += row_of_table(row, error, trouble);
     }
-    for (const ExpectationResult& expectation : row.result.expectations) {
+    for (const ExpectationResult& expectation : verdict_lines(row.result)) {
       text += row_of_table(row, judged_line(expectation), {});
     }
     for (const ClaimResult& claim : row.result.claims) {

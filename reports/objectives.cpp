@@ -8,6 +8,7 @@
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
@@ -54,11 +55,11 @@ std::string interval_text(const ExpectationResult& objective) {
 }
 
 Table objectives_table(const RunResult& result, std::size_t rows_max) {
-  const std::vector<const ExpectationResult*> objectives = by_urgency(result);
+  const std::vector<ExpectationResult> objectives = urgent_lines(result);
   const bool has_intervals = std::ranges::any_of(
-      objectives, [](const ExpectationResult* one) { return !interval_text(*one).empty(); });
+      objectives, [](const ExpectationResult& one) { return !interval_text(one).empty(); });
   const bool has_bars = std::ranges::any_of(
-      objectives, [](const ExpectationResult* one) { return used_of_limit(*one).has_value(); });
+      objectives, [](const ExpectationResult& one) { return used_of_limit(one).has_value(); });
   Table table({{"", kLeft},
                {"objective", kLeft, 20},
                {"measured", kRight, 8},
@@ -66,7 +67,7 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
                {has_bars ? "of the limit" : "", kLeft}});
   std::size_t hidden = 0;
   for (std::size_t index = 0; index < objectives.size(); ++index) {
-    const ExpectationResult& objective = *objectives[index];
+    const ExpectationResult& objective = objectives[index];
     if (index >= rows_max && !is_about_correctness(objective)) {
       ++hidden;
       continue;

@@ -9,6 +9,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 
 namespace napkin::reports {
 
@@ -143,7 +144,7 @@ std::string expected_text(const JudgedLine& line) {
 
 std::vector<JudgedLine> judged_lines(const RunResult& result) {
   const auto judged = [](const auto& one) { return judged_line(one); };
-  return napkin::joined(collected(result.expectations, judged), collected(result.claims, judged));
+  return napkin::joined(collected(verdict_lines(result), judged), collected(result.claims, judged));
 }
 
 Colour colour_of(std::string_view word) {

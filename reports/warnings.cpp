@@ -10,6 +10,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
@@ -18,8 +19,9 @@ namespace {
 
 /// Describes an overload: arrivals, capacity, queue and rejected requests.
 std::string in_words(const RunResult& result, const Overload& overload) {
-  std::string text =
-      overload.is_expected ? "OVERLOADED, as the scenario expects: " : "NOT STABLE: ";
+  const bool is_as_expected =
+      overload.is_expected && verdict_of(result, Standard::kCheck) == Verdict::kMet;
+  std::string text = is_as_expected ? "OVERLOADED, as the scenario expects: " : "NOT STABLE: ";
   text += one_line(overload.address);
   if (overload.alike > 0) {
     text += fmt::format(" (and {} more of {})", overload.alike, one_line(overload.component));

@@ -87,7 +87,7 @@ int check(CheckArguments arguments) {
 
 Command check_command() {
   const auto arguments = std::make_shared<CheckArguments>();
-  arguments->is_thorough = true;
+  arguments->how.study = kStudyOfCheck;
   Command command{.name = "check",
                   .about = "Run scenarios and check objectives and claims",
                   .run = [arguments] { return check(*arguments); },
@@ -121,9 +121,8 @@ Command check_command() {
               "Check only the first rows of each table",
               {.type = "NUMBER", .range = {1, 1000}});
   add_simulate_options(command, arguments->how);
-  arguments->how.steering.may_jump = true;
   command.add("--effort",
-              &arguments->how.effort,
+              &arguments->how.study.effort,
               "Events for further runs, and to run on (20M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_colour_option(command, arguments->colour);

@@ -18,16 +18,17 @@ struct CheckArguments {
   ResultFolderArguments folder{};
   std::string junit{};
   std::string markdown{};
-  /// By default, seconds of work on one core for undecided objectives.
-  SimulateArguments how{.effort = planning::kCheckEffort};
+  SimulateArguments how{.study = kStudyOfQuickCheck};
   int rows_max = 0;  ///< the first rows of each table; 0: all
   std::string colour = "auto";
   std::string without{};  ///< a name in `fails_without`
   bool json = false;
   bool mutate = false;
-  bool is_thorough = false;  ///< repeats the faults of a timeline, and tries the ends of ranges
   int mutation_effort = 200'000'000;
   bool verbose = false;
+
+  /// True if it repeats the faults of a timeline, runs on, and tries the ends of ranges.
+  [[nodiscard]] bool is_thorough() const { return how.study.fault_runs == FaultRuns::kSeveral; }
 };
 
 /// Standard error if another format takes the standard output.

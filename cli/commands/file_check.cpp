@@ -20,7 +20,7 @@
 #include "sim/base/parallel.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/run/stability.h"
+#include "sim/measure/assessment.h"
 #include "teaching/lessons/lesson_task.h"
 
 namespace napkin::cli {
@@ -82,7 +82,6 @@ Checked check_scenario(const CheckArguments& arguments,
       (!run.result.complete || run.result.replications < earlier->scenario.result.replications)) {
     return *earlier;
   }
-  judge_stability(loaded.plan, run.result);
   std::string trouble;
   if (folder) {
     trouble = try_to_write_results(
@@ -205,7 +204,7 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
       migrate_objectives(*lesson, loaded.plan.expectations);
     }
     std::span<const Case> rows = loaded.plan.cases;
-    const bool is_thorough = arguments.is_thorough && (!lesson || !rows.empty());
+    const bool is_thorough = arguments.is_thorough() && (!lesson || !rows.empty());
     const bool tries_ranges = is_thorough && rows.empty() && !loaded.tree.ranges.empty() &&
                               (!loaded.plan.expectations.empty() || !loaded.plan.claims.empty());
     const bool shares_time =
@@ -218,11 +217,10 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
       print_warnings(loaded.plan);
     }
     SimulateArguments how = arguments.how;
-    how.steering.fault_runs =
+    how.study.fault_runs =
         is_thorough && !is_preliminary ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
     how.steering.keeps_verdict_at_wall = true;
-    how.steering.effort_to_run_on =
-        arguments.is_thorough && !shares_time ? static_cast<std::uint64_t>(how.effort) : 0;
+    how.study.later_effort = arguments.is_thorough() && !shares_time ? how.study.effort : 0;
     const auto mark = [&](Checked& one) {
       const bool goes_on = shares_time && !one.scenario.result.slow_processes.empty();
       one.is_preliminary |=
@@ -269,7 +267,7 @@ Checked not_finished(const std::string& file, const std::string& row, const std:
 
 bool judges_nothing(const reports::CheckedScenario& scenario) {
   return scenario.error.empty() && scenario.result.complete &&
-         scenario.result.expectations.empty() && scenario.result.claims.empty();
+         verdict_lines(scenario.result).empty() && scenario.result.claims.empty();
 }
 
 std::vector<Checked> check_file(const CheckArguments& arguments,

@@ -18,7 +18,6 @@
 #include "reports/verdicts.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
-#include "sim/run/stability.h"
 
 namespace napkin::cli {
 
@@ -56,16 +55,17 @@ void try_removal(const ScenarioArguments& scenario,
   const std::uint64_t events = std::clamp<std::uint64_t>(whole.events, kEventsLeast, 400'000'000);
   RunKeys& keys = loaded.plan.keys.run;
   keys.budget.events = keys.budget.events.value_or(static_cast<std::int64_t>(20 * events));
-  RunResult run =
-      simulate(
-          loaded,
-          scenario.file,
-          {.threads = 1, .quiet = true, .effort = static_cast<int>(4 * events), .replay = false})
+  const RunResult run =
+      simulate(loaded,
+               scenario.file,
+               {.threads = 1,
+                .quiet = true,
+                .study = kStudyOfQuickCheck.with_effort(static_cast<int>(4 * events)),
+                .replay = false})
           .result;
   if (!run.complete && !command_goes_on()) {
     return;
   }
-  judge_stability(loaded.plan, run);
   removal.reason = reports::trouble_of(run);
   const std::string missed = removal.reason.empty() ? first_with(run, Verdict::kMissed) : "";
   removal.reason = !removal.reason.empty() ? removal.reason
@@ -86,8 +86,10 @@ int mutate_file(const CheckArguments& arguments, reports::MutatedScenario& repor
     report.error = "it has no objective or claim of its own";
     return kBadInput;
   }
-  RunResult whole = simulate(loaded, report.file, arguments.how).result;
-  judge_stability(loaded.plan, whole);
+  SimulateArguments how = arguments.how;
+  how.study.fault_runs = FaultRuns::kAsNeeded;
+  how.study.later_effort = 0;
+  const RunResult whole = simulate(loaded, report.file, how).result;
   if (const int status = check_status_of(whole); status != kMet) {
     report.error =
         whole.complete ? "it does not pass napkin check as it is" : "its own run was stopped";

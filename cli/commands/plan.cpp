@@ -48,7 +48,7 @@ constexpr const char* kPlanFooter =
 /// Arguments of `napkin plan`.
 struct PlanArguments {
   ScenarioArguments scenario;
-  SimulateArguments how;
+  SimulateArguments how{.study = kStudyOfPlan};
   std::string max;                ///< the parameter to raise
   std::string survive;            ///< "any 1 of web, rows"
   std::string min;                ///< "cost"
@@ -140,10 +140,8 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
   show_verdicts(runner, arguments.how.quiet);
   show_guesses(runner, prices.currency(), arguments.how.quiet);
-  planning::Trials trials({request_of(arguments.scenario),
-                           std::move(runner),
-                           static_cast<std::uint64_t>(arguments.how.effort),
-                           true});
+  planning::Trials trials(
+      {request_of(arguments.scenario), std::move(runner), arguments.how.study, true});
   if (!Crew::is_helping()) {
     print_warnings(trials.load({}).plan);
   }
@@ -245,8 +243,8 @@ std::string repeating_command(const PlanArguments& arguments) {
   std::string line = command_line("napkin plan", scenario.file, scenario.settings);
   line += scenario.seed.empty() ? "" : " --seed " + scenario.seed;
   line += arguments.prices.empty() ? "" : " --prices " + shell_word(arguments.prices);
-  const int effort = arguments.how.effort;
-  return line + (effort == planning::kVariantEffort ? "" : " --effort " + std::to_string(effort));
+  const int effort = arguments.how.study.effort;
+  return line + (effort == kVariantEffort ? "" : " --effort " + std::to_string(effort));
 }
 
 int plan_whole(const PlanArguments& arguments) {
@@ -414,10 +412,8 @@ Command plan_command() {
               {.type = "LOAD"});
   add_prices_option(command, arguments->prices);
   add_simulate_options(command, arguments->how);
-  arguments->how.effort = planning::kVariantEffort;
-  arguments->how.steering.may_jump = true;
   command.add("--effort",
-              &arguments->how.effort,
+              &arguments->how.study.effort,
               "Further events for an inconclusive variant (3M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   command.add("--json", &arguments->output.json, "Print JSON instead of text");

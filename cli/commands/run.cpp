@@ -146,7 +146,7 @@ int run_scenario(const RunArguments& arguments) {
       result_folder_of(arguments.folder, arguments.scenario.file, arguments.scenario.settings);
   prepare_result_folder(folder, arguments.folder.force);
   SimulateArguments how = arguments.how;
-  how.steering.fault_runs = FaultRuns::kOneAndOtherSeeds;
+  how.study = kStudyOfRun;
   how.record = !arguments.history.empty();
   how.all_traces = arguments.traces == "all";
   how.advises_jumps = !how.record && !how.all_traces;

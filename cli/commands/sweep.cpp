@@ -53,7 +53,7 @@ struct SweepArguments {
   bool resume = false;
   bool json = false;
   ResultFolderArguments folder;
-  SimulateArguments how;
+  SimulateArguments how{.study = kStudyOfSweep};
   std::string colour = "auto";
 };
 

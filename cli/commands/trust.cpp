@@ -37,7 +37,7 @@ namespace fs = std::filesystem;
 
 /// Arguments of `napkin trust`.
 struct TrustArguments {
-  CheckArguments check{.how = {.effort = 200'000'000}};
+  CheckArguments check{.how = {.study = kStudyOfQuickCheck.with_effort(200'000'000)}};
   std::string only;
   std::string rows;       ///< a file of reference rows
   std::string scenarios;  ///< a folder to use instead of the shipped scenarios
@@ -205,7 +205,7 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
   const CheckedFiles judged = check_files(check, selection.judged);
   // Drills and measured systems show how far off the model is. Their verdicts do not count.
   const CheckedFiles drills = check_files(check, selection.drills);
-  check.how.effort = 0;
+  check.how.study.effort = 0;
   const CheckedFiles measured = check_files(check, selection.measured);
   for (const CheckedFiles* const part : {&judged, &measured, &drills}) {
     all.scenarios.insert(all.scenarios.end(), part->scenarios.begin(), part->scenarios.end());

@@ -18,7 +18,7 @@ namespace {
 /// Arguments of `napkin why`.
 struct WhyArguments {
   ScenarioArguments scenario;
-  SimulateArguments how{.steering = {.fault_runs = FaultRuns::kSeveral, .may_jump = true}};
+  SimulateArguments how;
   bool json = false;
 };
 

@@ -25,7 +25,6 @@
 #include "sim/base/text.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
-#include "sim/run/stability.h"
 #include "sim/scenario/bases.h"
 #include "sim/schema/data_file_watch.h"
 #include "sim/yaml/yaml_text.h"
@@ -262,10 +261,9 @@ class BaseGate {
 
   int check_alone(const DesignVersion& version, GatedDesign& design) const {
     SimulateArguments how = arguments_.how;
-    how.effort = arguments_.effort;
+    how.study.effort = arguments_.effort;
     RunResult run = simulate(version.scenario, design.file, how).result;
     if (run.complete) {
-      judge_stability(version.scenario.plan, run);
       add_notices(run, design);
       for (const ExpectationResult& objective : run.expectations) {
         if (objective.verdict == Verdict::kMet) {

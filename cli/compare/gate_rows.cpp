@@ -11,6 +11,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/comparison_gate.h"
 #include "sim/measure/result_queries.h"
 #include "sim/scenario/bases.h"
@@ -74,6 +75,16 @@ std::vector<Duration> fault_lengths(const ScenarioPlan& plan) {
   }
   std::ranges::sort(lengths, std::greater());
   return lengths;
+}
+
+std::optional<Finding> refused_overload(const RunResult& result) {
+  for (const Finding& finding : assess(result)) {
+    if (finding.kind != FindingKind::kLaterMiss &&  // the row of its objective has that
+        verdict_of(finding.kind, Standard::kChange) != Verdict::kMet) {
+      return finding;
+    }
+  }
+  return std::nullopt;
 }
 
 Verdict usual_verdict(const Change& change, double& times_longer) {
@@ -152,11 +163,11 @@ std::vector<GateRow> lost_service(const RunResult& before, const RunResult& afte
                                   is_old ? "; it was not met before either" : "")});
     }
   }
-  if (before.overloads.empty() && !after.overloads.empty() &&
-      !after.overloads.front().is_expected) {
+  if (const std::optional<Finding> overload = refused_overload(after);
+      overload && !refused_overload(before)) {
     rows.push_back({"stability",
-                    Verdict::kMissed,
-                    after.overloads.front().component + " is overloaded at the end"});
+                    verdict_of(overload->kind, Standard::kChange),
+                    overload->subject + " is overloaded at the end"});
   }
   return rows;
 }

@@ -27,7 +27,7 @@ class FaultedVersion {
   FaultedVersion(const ScenarioArguments& scenario, SimulateArguments how)
       : threads_(threads_of(how)),
         trials_([&] {
-          how.effort = planning::kVariantEffort;
+          how.study.effort = kVariantEffort;
           return trials_of(scenario, how);
         }()),
         plan_(trials_.written({}).plan),

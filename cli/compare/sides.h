@@ -23,8 +23,8 @@ struct CompareArguments {
   ResultFolderArguments folder;
   std::vector<std::string> limits;  ///< `--fail-if`
   BudgetArguments budget;
-  SimulateArguments how;
-  int effort = 20'000'000;
+  SimulateArguments how{.study = kStudyOfComparison};
+  int effort = kCheckEffort;
   bool json = false;
   std::string colour = "auto";
   std::string base{};               ///< a commit; all paths are then designs or their folders

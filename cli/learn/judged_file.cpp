@@ -144,9 +144,9 @@ JudgedFile judge_file(const JudgeOptions& options) {
   runner.go_on = command_goes_on;
   RoundProgress progress(options, *question);
   runner.run = [&progress, run = runner.run](
-                   const CompiledScenario& round, std::uint64_t effort, const Steering& steering) {
+                   const CompiledScenario& round, const Study& study, const Steering& steering) {
     progress.begin_run(round.plan.keys.name);
-    return run(round, effort, steering);
+    return run(round, study, steering);
   };
   planning::JudgeRequest request{.answer = request_of(options.answer),
                                  .question = question,

@@ -9,25 +9,13 @@
 #include "cli/process/notices.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 
 namespace napkin::cli {
 
 namespace {
 
-std::vector<Verdict> verdicts_of(const RunResult& result, bool claims_too) {
-  std::vector<Verdict> verdicts = collected(result.expectations, &ExpectationResult::verdict);
-  for (const ClaimResult& claim : result.claims) {
-    if (claims_too) {
-      verdicts.push_back(claim.checked());
-    }
-  }
-  return verdicts;
-}
-
-int status_of(const RunResult& result, const std::vector<Verdict>& verdicts) {
-  const auto any = [&verdicts](Verdict verdict) {
-    return std::ranges::find(verdicts, verdict) != verdicts.end();
-  };
+int status_of(const RunResult& result, Verdict verdict) {
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
@@ -42,13 +30,7 @@ int status_of(const RunResult& result, const std::vector<Verdict>& verdicts) {
     std::fprintf(stderr, "napkin: %s.\n", printable(result.incomplete_reason).c_str());
     return kStopped;
   }
-  if (any(Verdict::kMissed)) {
-    return kMissed;
-  }
-  if (any(Verdict::kInconclusive)) {
-    return kInconclusive;
-  }
-  return kMet;
+  return cli::status_of(verdict);
 }
 
 }  // namespace
@@ -67,11 +49,11 @@ int refuse(const std::string& message, const std::string& hint) {
 }
 
 int exit_status_of(const RunResult& result) {
-  return status_of(result, verdicts_of(result, false));
+  return status_of(result, verdict_of(result, result.standard));
 }
 
 int trouble_status_of(const RunResult& result) {
-  return status_of(result, {});
+  return status_of(result, Verdict::kMet);
 }
 
 int status_of(Verdict verdict) {
@@ -89,7 +71,11 @@ int worse_of(int one, int other) {
 }
 
 int check_status_of(const RunResult& result) {
-  return status_of(result, verdicts_of(result, true));
+  Verdict verdict = verdict_of(result, result.standard);
+  for (const ClaimResult& claim : result.claims) {
+    verdict = napkin::worse_of(verdict, claim.checked());
+  }
+  return status_of(result, verdict);
 }
 
 }  // namespace napkin::cli

@@ -27,8 +27,8 @@ enum ExitStatus : int {
 int refuse(const std::string& message, const std::string& hint = "");
 
 /// Exit status for one result. In this order: interrupted, defect, stopped by a budget (with a
-/// message on standard error), then the objectives. Claims do not count: a refuted claim is a
-/// finding, not a failure.
+/// message on standard error), then the verdict under its standard. Claims do not count: a refuted
+/// claim is a finding, not a failure.
 [[nodiscard]] int exit_status_of(const RunResult& result);
 
 /// The same without the objectives: kMet for any complete run that passes its audit.

@@ -254,11 +254,11 @@ StepSimulator::Simulated StepSimulator::simulate(std::vector<std::string> settin
   run.duration = std::min(
       run.duration,
       run.warm_up.length + Law::to_duration(1e9 * std::clamp(kRequestsMax / step.load, 5.0, 1e8)));
-  RunResult result = runner_.run(scenario, 0, {});
+  RunResult result = runner_.run(scenario, {}, {});
   if (const double times = times_longer_for_tail(result, step.load); times > 1 && result.complete) {
     run.duration =
         result.warm_up + Law::to_duration(times * static_cast<double>(result.measured().count()));
-    result = runner_.run(scenario, 0, {});
+    result = runner_.run(scenario, {}, {});
   }
   if (!result.complete || !runner_.go_on()) {
     throw CalibrationStopped{result.incomplete_reason};

@@ -106,7 +106,7 @@ void prepare_large_system(Trials& trials, CapacityReport& report) {
 /// An instance is a larger share of a slice, so only the whole system gets the failures.
 SearchWay way_of(const CapacityReport& report) {
   return {.survive = report.slice.empty() ? report.conditions.survive : "",
-          .standard = report.reduction ? Standard::kSustained : Standard::kShortRuns,
+          .has_short_runs = !report.reduction,
           .reduction = report.reduction,
           .announces = report.slice.empty() || report.conditions.survive.empty()};
 }
@@ -118,9 +118,7 @@ UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
   // Short runs remain in the answer only if whole ones have borne them out.
   const bool is_short =
       std::ranges::any_of(answer.trials, [](const auto& one) { return one.second.is_short; });
-  const SearchWay way{report.conditions.survive,
-                      is_short ? Standard::kShortRuns : Standard::kSustained,
-                      report.reduction};
+  const SearchWay way{report.conditions.survive, Standard::kPlan, is_short, report.reduction};
   return vary_ranges(trials.ranges(), middle, noise, [&](const std::vector<std::string>& settings) {
     CapacityAnswer other{answer.parameter, {}, {}};
     search_capacity(trials, other, middle, settings, way);
@@ -320,7 +318,7 @@ CapacityReport find_capacity(Trials& trials,
     search_capacity(trials, report.answer, first_load(report), {}, way);
     if (!bears_out_upper_end(trials, report.answer)) {
       report.answer.trials.clear();
-      way.standard = Standard::kSustained;
+      way.has_short_runs = false;
       search_capacity(trials, report.answer, first_load(report), {}, way);
     }
     if (report.answer.capacity.lowest) {

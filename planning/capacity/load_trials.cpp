@@ -17,13 +17,12 @@ CapacityTrial trial_of(const RunResult& result,
                        double load,
                        Standard standard) {
   constexpr double kIdle = 0.4;
-  CapacityTrial trial{
-      standard != Standard::kLoadTest ? judge_trial(result) : judge_load_test(result),
-      shortfall_of(result),
-      part_limits(result, plan, load),
-      result.bottleneck,
-      size_of(result),
-      load_point(load, result)};
+  CapacityTrial trial{judge_trial(result, standard),
+                      shortfall_of(result),
+                      part_limits(result, plan, load),
+                      result.bottleneck,
+                      size_of(result),
+                      load_point(load, result)};
   for (const PartLimit& limit : trial.limits) {
     const double full_at = load / std::max(limit.busy, limit.forecast);
     double& lowest = trial.judged.full_at;
@@ -65,7 +64,7 @@ void add_failures_to(CapacityTrial& trial,
 }  // namespace
 
 LoadPoint load_point(double load, const RunResult& result) {
-  return {load, result.expectations, sweep_row(0, {}, result)};
+  return {load, verdict_lines(result), sweep_row(0, {}, result)};
 }
 
 std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole, double load) {
@@ -73,7 +72,7 @@ std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole, doub
   if (!busiest || busiest->busy <= kBusyMost || !whole.controls.empty()) {
     return std::nullopt;
   }
-  const Verdict verdict = busiest->busy >= kAlwaysBusy ? Verdict::kMissed : Verdict::kInconclusive;
+  const Verdict verdict = verdict_of(finding_of(*busiest).kind, Standard::kPlan);
   return CapacityTrial{
       .judged = {.verdict = verdict, .full_at = load / busiest->busy},
       .shortfall = {.full = busiest},
@@ -108,8 +107,7 @@ void search_capacity(Trials& trials,
     std::optional<CapacityTrial> trial =
         way.reduction ? trial_by_arithmetic(trials.whole_plan(all), load) : std::nullopt;
     if (!trial) {
-      const bool is_short =
-          way.standard == Standard::kShortRuns && shorten_to_requests(scenario->plan);
+      const bool is_short = way.has_short_runs && shorten_to_requests(scenario->plan);
       trial = trial_of(trials.run(*scenario), scenario->plan, load, way.standard);
       trial->is_short = is_short;
     }

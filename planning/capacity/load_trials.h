@@ -10,16 +10,10 @@
 
 namespace napkin::planning {
 
-/// A load test accepts a part that is nearly full; a plan does not.
-enum class Standard : std::uint8_t {
-  kSustained,
-  kShortRuns,  ///< the same, in runs that may be too short for a slow backlog or a cache
-  kLoadTest,
-};
-
 struct SearchWay {
   std::string survive{};
-  Standard standard = Standard::kSustained;
+  Standard standard = Standard::kPlan;
+  bool has_short_runs = false;  ///< they may be too short for a slow backlog or a cache
   std::optional<Reduction> reduction{};
   bool announces = false;
 };

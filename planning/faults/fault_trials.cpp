@@ -92,19 +92,10 @@ void judge_length(const FailureCase& failure, const TrialCourse& course, FaultTr
   }
 }
 
-/// A zone or a region without servers can be lost without harm. Removes the missed objective that a
-/// fault without a victim gives. True if no fault had a victim.
-bool excuse_empty_places(const ScenarioPlan& plan, RunResult& result) {
-  std::vector<std::string> places = plan.data_centre_names();
-  for (const ScenarioPlan::Region& region : plan.regions) {
-    places = joined(std::move(places), zones_of(region));
-  }
-  const auto is_excused = [&places](const TimelineEvent& event) {
-    return !event.outcome.is_missed() || std::ranges::count(places, event.target) > 0;
-  };
-  const auto is_of_timeline = [](const ExpectationResult& one) { return one.comparison.empty(); };
-  return std::ranges::all_of(result.timeline, is_excused) &&
-         std::erase_if(result.expectations, is_of_timeline) > 0 &&
+/// True if the faults were meant for a zone or a region without servers.
+bool has_no_victim(const RunResult& result) {
+  const auto is_missed = [](const TimelineEvent& event) { return event.outcome.is_missed(); };
+  return std::ranges::any_of(result.timeline, is_missed) &&
          std::ranges::none_of(result.timeline, &TimelineEvent::is_fault);
 }
 
@@ -169,6 +160,7 @@ CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
   CompiledScenario scenario =
       trials_->load_for(joined(settings_, settings), experiment, since, until);
   scenario.plan.skips_copies_before = time_for_shrinking(plan_);
+  scenario.plan.allows_empty_places = true;
   select_objectives(scenario.plan);
   if (depth_ == Depth::kServiceOnly || experiment.faults.empty()) {
     scenario.plan.expectations.clear();
@@ -288,7 +280,7 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     return is_among(one.measure.function, "fail_over_time restore_time") && !one.value &&
            !one.invalid;
   });
-  outage.hits_nothing = excuse_empty_places(plan_, trial.result);
+  outage.hits_nothing = has_no_victim(trial.result);
   trial.sustained = outage.is_lasting ? Verdict::kMissed : course.verdict(trial.result);
   if (outage.lacks_effort ||
       (trial.sustained == Verdict::kMet && !outage.is_known && !trial.result.operations.empty())) {
@@ -361,11 +353,8 @@ void FaultTrials::judge_spikes(const std::vector<std::string>& settings,
     CompiledScenario scenario = load(settings, trial.experiment, since, since + measured_);
     std::erase_if(scenario.plan.expectations,
                   [](const Expectation& one) { return covers_outage(one.measure); });
-    RunResult result = depth_ == Depth::kServiceOnly
-                           ? trials_->run_once(std::move(scenario), kFaultyEventsMax)
-                           : trials_->run(scenario);
-    excuse_empty_places(plan_, result);
-    return result;
+    return depth_ == Depth::kServiceOnly ? trials_->run_once(std::move(scenario), kFaultyEventsMax)
+                                         : trials_->run(scenario);
   };
   RunResult peak = run_from(trial.result.warm_up);
   if (judge_trial(peak).verdict == Verdict::kMissed && !plan_.controls.empty() &&

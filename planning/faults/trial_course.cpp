@@ -274,13 +274,15 @@ Verdict TrialCourse::verdict(const RunResult& result) const {
     return judge_trial(result).verdict;
   }
   // The consumers of a backlog are full until it has drained.
-  RunResult others{.overloads = result.overloads, .expectations = result.expectations};
+  RunResult others{.overloads = result.overloads,
+                   .really_failed_at = result.really_failed_at,
+                   .expectations = result.expectations};
   std::erase_if(others.expectations, [&](const ExpectationResult& one) {
     return one.unit == "ns" && std::ranges::any_of(state_.draining, [&](const std::string& name) {
              return is_about(one.measure, name, result);
            });
   });
-  return judge_load_test(others).verdict;
+  return verdict_of(others, Standard::kLoadTest);
 }
 
 }  // namespace napkin::planning

@@ -9,7 +9,6 @@
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/timeline_rewrite.h"
-#include "sim/run/stability.h"
 
 namespace napkin::planning {
 
@@ -121,14 +120,14 @@ void try_settled_start(LoadRequest scenario,
     scenario.settings = joined(std::move(scenario.settings), settings);
     try {
       const CompiledScenario variant = runner.load(scenario);
-      RunResult settled = runner.run(variant, 0, {});
+      RunResult settled = runner.run(variant, kStudyOfCheck.with_effort(0), {});
       // Most misses stay as they are, which one run shows.
       if (settled.complete && !std::ranges::equal(result.expectations,
                                                   settled.expectations,
                                                   {},
                                                   &ExpectationResult::verdict,
                                                   &ExpectationResult::verdict)) {
-        settled = runner.run(variant, kVariantEffort, {});
+        settled = runner.run(variant, kStudyOfCheck.with_effort(kVariantEffort), {});
       }
       report.events_of_facts += settled.events;
       report.stop_reason = settled.incomplete_reason;
@@ -143,17 +142,15 @@ void try_settled_start(LoadRequest scenario,
 
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   const CompiledScenario written = runner.load(scenario);
-  WhyReport report{.result = runner.run(written, kCheckEffort, {.effort_to_run_on = kCheckEffort})};
+  WhyReport report{.result = runner.run(written, kStudyOfCheck, {})};
   const RunResult& result = report.result;
-  const std::size_t objectives = result.expectations.size();
   report.stop_reason = result.incomplete_reason;
   // The search comes first, because the user waits for a remedy. An overload leaves no verdict
   // whose weaknesses could be tested.
-  RunResult judged = result;
-  judge_stability(written.plan, judged);
-  const bool searches = report.stop_reason.empty() && judged.expectations.size() == objectives;
+  const bool searches =
+      report.stop_reason.empty() && verdict_lines(result).size() == result.expectations.size();
   if (searches) {
-    report.weaknesses = find_weaknesses(scenario, runner, judged);
+    report.weaknesses = find_weaknesses(scenario, runner, result);
     report.stop_reason = report.weaknesses.stop_reason;
   }
   std::map<std::pair<std::size_t, std::string>, std::optional<RunResult>> runs;
@@ -172,7 +169,9 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
       std::optional<RunResult>& other = run->second;
       if (is_new && report.stop_reason.empty() && runner.go_on()) {
         try {
-          other = runner.run(runner.load(request_for(scenario, trial)), kVariantEffort, {});
+          other = runner.run(runner.load(request_for(scenario, trial)),
+                             kStudyOfCheck.with_effort(kVariantEffort),
+                             {});
           report.stop_reason = other->incomplete_reason;
           report.events_of_facts += other->events;
         } catch (const ScenarioError&) {
@@ -192,7 +191,6 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   if (report.stop_reason.empty()) {
     try_settled_start(scenario, written.plan, runner, report);
   }
-  judge_stability(written.plan, report.result);
   if (searches) {
     add_weaknesses(report);
   }

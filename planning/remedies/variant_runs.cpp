@@ -169,8 +169,8 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
       keys.replications = replications_;
       variant.plan.until.reset();
     }
-    const std::uint64_t effort = confirms ? kVariantEffort : 0;
-    run = runner_.run(variant, effort, {.effort_to_run_on = effort});
+    const int effort = confirms ? kVariantEffort : 0;
+    run = runner_.run(variant, kStudyOfCheck.with_effort(effort, effort), {});
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
   }

@@ -13,6 +13,7 @@
 #include "reports/notice_text.h"
 #include "reports/spread_json.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 #include "sim/stats/operation_windows.h"
 
 // The manual describes every field; a test compares it with this file.
@@ -379,7 +380,7 @@ Json document(const RunResult& result) {
                       {"episodes", collected(result.episodes, episode)},
                       {"events", result.events},
                       {"events_pending_max", result.events_pending_maximum},
-                      {"expectations", collected(result.expectations, expectation)},
+                      {"expectations", collected(verdict_lines(result), expectation)},
                       {"fingerprint", result.fingerprint},
                       {"incomplete_reason", result.incomplete_reason},
                       {"operations", operations(result)},

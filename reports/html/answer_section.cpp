@@ -14,6 +14,7 @@
 #include "reports/terminal/over_time.h"
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports::html {
@@ -193,9 +194,9 @@ std::string objectives_markup(const RunResult& result) {
       "<table class=\"goals\"><thead><tr><th></th><th>Objective</th><th>Result, 95% interval</th>"
       "<th>" +
       scale.markup() + "</th><th class=\"m\">Margin</th></tr></thead><tbody>\n";
-  const std::vector<const ExpectationResult*> objectives = by_urgency(result);
+  const std::vector<ExpectationResult> objectives = urgent_lines(result);
   for (std::size_t index = 0; index < std::min(kVerdictsMax, objectives.size()); ++index) {
-    markup += objective_row(*objectives[index]);
+    markup += objective_row(objectives[index]);
   }
   markup += "</tbody></table>\n";
   if (objectives.size() > kVerdictsMax) {

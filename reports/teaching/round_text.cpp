@@ -76,7 +76,7 @@ std::string overload_of(const RunResult& result) {
     return overload_text(result,
                          limit && limit->overload ? *limit->overload : result.overloads.front());
   }
-  const auto full = planning::full_part(result);
+  const auto full = full_part(result);
   if (!full) {
     return "";
   }

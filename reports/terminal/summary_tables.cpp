@@ -15,6 +15,7 @@
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
@@ -360,7 +361,7 @@ Table expectations_table(const RunResult& result) {
   const auto verdict_of = [](const ExpectationResult& one) { return one.verdict; };
   Table table(
       {{"Objective", kLeft, 20}, {"value", kRight, 8}, {"limit", kRight, 8}, {"verdict", kLeft}});
-  for (const ExpectationResult& expectation : worst_first(result.expectations, verdict_of)) {
+  for (const ExpectationResult& expectation : worst_first(verdict_lines(result), verdict_of)) {
     add_judged(table, judged_line(expectation), precision_text(expectation));
   }
   return table;

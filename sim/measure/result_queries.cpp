@@ -41,9 +41,24 @@ std::optional<double> used_of_limit(const ExpectationResult& objective) {
   return part / whole;
 }
 
+bool holds(const ExpectationResult& objective) {
+  if (objective.verdict != Verdict::kInconclusive) {
+    return objective.verdict == Verdict::kMet;
+  }
+  if (!objective.value || objective.failed || objective.invalid == NoticeCode::kLaterOverload) {
+    return false;
+  }
+  return objective.comparison.starts_with('<') ? *objective.value <= objective.limit
+                                               : *objective.value >= objective.limit;
+}
+
 std::vector<const ExpectationResult*> by_urgency(const RunResult& result) {
+  return by_urgency(result.expectations);
+}
+
+std::vector<const ExpectationResult*> by_urgency(const std::vector<ExpectationResult>& all) {
   std::vector<const ExpectationResult*> objectives =
-      collected(result.expectations, [](const ExpectationResult& objective) { return &objective; });
+      collected(all, [](const ExpectationResult& objective) { return &objective; });
   std::ranges::sort(objectives, {}, [](const ExpectationResult* objective) {
     return std::tuple(
         severity(objective->verdict), -used_of_limit(*objective).value_or(0), objective);

@@ -13,9 +13,14 @@ namespace napkin {
 /// if an objective is missed and has no such ratio; nothing without a value.
 [[nodiscard]] std::optional<double> used_of_limit(const ExpectationResult& objective);
 
+/// Whether the measured value alone meets the objective.
+[[nodiscard]] bool holds(const ExpectationResult& objective);
+
 /// All objectives by urgency: first missed ones, then inconclusive ones, then those closest to
 /// their limits.
 [[nodiscard]] std::vector<const ExpectationResult*> by_urgency(const RunResult& result);
+[[nodiscard]] std::vector<const ExpectationResult*> by_urgency(
+    const std::vector<ExpectationResult>& all);
 
 /// An instance and its busiest resource. Points into the result.
 struct BusiestInstance {

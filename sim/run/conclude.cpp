@@ -20,6 +20,7 @@
 #include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/equal_servers.h"
+#include "sim/run/intentions.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/risks.h"
 #include "sim/run/validity.h"
@@ -294,6 +295,9 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
     result.overloads.push_back(*hidden);
     result.bottleneck = find_bottleneck(plan, result);
+  }
+  for (Overload& overload : result.overloads) {
+    overload.is_expected = is_described(plan, result, overload);
   }
   note_cache_states(plan, result);
   warn_of_space(plan, result);

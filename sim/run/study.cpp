@@ -7,10 +7,12 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/assert.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
+#include "sim/run/intentions.h"
 #include "sim/run/later/afterwards.h"
 #include "sim/run/simulation.h"
 #include "sim/run/tipping.h"
@@ -169,14 +171,15 @@ std::uint64_t effort_for_samples(const RunResult& first, std::uint64_t effort) {
 /// check of the verdicts can be wrong by chance, so the number of replications doubles between
 /// checks.
 void decide(const ScenarioPlan& plan,
-            std::uint64_t effort,
+            const Study& study,
             const Steering& steering,
             Replications& replications) {
   constexpr std::size_t kMost = 200;  // a short run costs more than its events
   const std::uint64_t first = events_of(replications.results());
-  const std::size_t least = steering.fault_runs == FaultRuns::kSeveral
+  const std::size_t least = study.fault_runs == FaultRuns::kSeveral
                                 ? runs_for_samples(plan, replications.results().front())
                                 : 1;
+  auto effort = static_cast<std::uint64_t>(study.effort);
   effort = least > 1 ? effort_for_samples(replications.results().front(), effort) : effort;
   while (!replications.stopped() && replications.results().size() < kMost) {
     const std::size_t present = replications.results().size();
@@ -202,7 +205,7 @@ void decide(const ScenarioPlan& plan,
 
 RunResult run_replications(const ScenarioPlan& plan,
                            const Replications::Options& options,
-                           std::uint64_t effort,
+                           const Study& study,
                            const Steering& steering) {
   const RunKeys& keys = plan.keys.run;
   Replications::Options chosen = options;
@@ -232,7 +235,7 @@ RunResult run_replications(const ScenarioPlan& plan,
     stopping_rule = pursue(*plan.until, keys.replications_max, replications, reached);
   }
   const bool may_forget = steering.keeps_verdict_at_wall && !replications.stopped();
-  decide(plan, effort, steering, replications);
+  decide(plan, study, steering, replications);
   const bool is_cut_short = may_forget && replications.forget_late();
   std::vector<RunResult> usable = std::move(replications).usable();
   if (is_cut_short) {
@@ -255,19 +258,17 @@ RunResult run_replications(const ScenarioPlan& plan,
 /// A small effort leaves the verdict open, but is no reason to estimate a short run.
 JumpPolicy jump_policy_of(const ScenarioPlan& plan,
                           const Replications::Options& options,
-                          std::uint64_t effort,
-                          const Steering& steering) {
+                          const Study& study) {
   const RunKeys& keys = plan.keys.run;
   if (options.history != nullptr || options.all_traces ||
-      !keys.skip_quiet.value_or(steering.may_jump)) {
+      !keys.skip_quiet.value_or(study.may_jump)) {
     return {};
   }
-  const bool needs_several =
-      steering.fault_runs == FaultRuns::kSeveral && !plan.keys.timeline.empty();
+  const bool needs_several = study.fault_runs == FaultRuns::kSeveral && !plan.keys.timeline.empty();
   const std::uint64_t runs =
       std::max<std::uint64_t>(keys.replications, needs_several ? kReplicationsMin - 1 : 1);
-  return {.may_jump = true,
-          .exact_events_max = keys.skip_quiet ? 0 : std::max(effort, steering.exact_events) / runs};
+  const auto exact = static_cast<std::uint64_t>(std::max(study.effort, study.exact_events));
+  return {.may_jump = true, .exact_events_max = keys.skip_quiet ? 0 : exact / runs};
 }
 
 /// True if estimates leave the verdict open, and an exact run might decide it.
@@ -304,37 +305,40 @@ void note_spent_time(std::size_t runs, RunResult& result) {
 
 RunResult run_study(const ScenarioPlan& plan,
                     const Replications::Options& options,
-                    std::uint64_t effort,
+                    const Study& study,
                     const Steering& steering) {
+  NAPKIN_ASSERT(study.effort >= 0 && study.later_effort >= 0);
   Replications::Options runs = options;
-  runs.jumps = jump_policy_of(plan, options, effort, steering);
-  RunResult result = run_replications(plan, runs, effort, steering);
+  runs.jumps = jump_policy_of(plan, options, study);
+  RunResult result = run_replications(plan, runs, study, steering);
   if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(result)) {
     const std::uint64_t tried = result.events + result.skipping.pilot_events;
-    result = run_replications(plan, options, effort, steering);
+    result = run_replications(plan, options, study, steering);
     result.skipping.pilot_events = tried;
   }
+  result.standard = study.standard;
   AfterwardsOptions afterwards{
       .runs = runs, .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr};
   afterwards.runs.history = nullptr;
   afterwards.runs.all_traces = false;
   afterwards.runs.replay = false;
-  if (steering.fault_runs == FaultRuns::kOneAndOtherSeeds) {
+  if (study.fault_runs == FaultRuns::kOneAndOtherSeeds) {
     note_tipping(plan, afterwards.runs, result);
   }
+  // The replications for one close objective must not leave the others untested after the run.
+  const auto later_effort = static_cast<std::uint64_t>(study.later_effort);
+  afterwards.effort =
+      later_effort - std::min(later_effort - later_effort / 4, further_events(plan, result));
   if (afterwards.includes_timeline) {
-    const std::uint64_t spent = further_events(plan, result);
-    // The replications for one close objective must not leave the others untested after the run.
-    const std::uint64_t reserve = steering.effort_to_run_on / 4;
-    afterwards.effort =
-        steering.effort_to_run_on - std::min(steering.effort_to_run_on - reserve, spent);
     afterwards.run_later_servers = [&](const ScenarioPlan& later) {
-      Steering until_decided = steering;
+      Study until_decided = study;
       until_decided.fault_runs = FaultRuns::kAsNeeded;
-      return run_replications(later, afterwards.runs, effort, until_decided);
+      return run_replications(later, afterwards.runs, until_decided, steering);
     };
   }
   judge_afterwards(plan, afterwards, result);
+  mark_intended_rejections(
+      steering.limiters == nullptr ? full_limiters(plan) : *steering.limiters, plan, result);
   return result;
 }
 

@@ -13,8 +13,9 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
-#include "sim/run/stability.h"
+#include "sim/run/intentions.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/timeline/timeline.h"
 
@@ -56,14 +57,22 @@ std::vector<TimelineEvent> events_of_all(std::span<const RunResult> replications
   return events;
 }
 
+bool is_place(const ScenarioPlan& plan, const std::string& target) {
+  return std::ranges::count(plan.data_centre_names(), target) > 0 ||
+         std::ranges::any_of(plan.regions, [&target](const ScenarioPlan::Region& region) {
+           return std::ranges::count(zones_of(region), target) > 0;
+         });
+}
+
 /// A drill that did not happen proves nothing.
-void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& result) {
+void judge_timeline(const ScenarioPlan& plan, RunResult& result) {
   for (const TimelineEvent& event : result.timeline) {
     if (!event.outcome.is_missed() ||
-        (event.outcome.state == EventState::kWaiting && !result.complete)) {
+        (event.outcome.state == EventState::kWaiting && !result.complete) ||
+        (plan.allows_empty_places && is_place(plan, event.target))) {
       continue;
     }
-    const TimelineEntry& entry = timeline.at(event.entry);
+    const TimelineEntry& entry = plan.keys.timeline.at(event.entry);
     const ExpectationResult& missed = result.expectations.emplace_back(ExpectationResult{
         .text = entry.describe(),
         .position = position_of(entry.mark()),
@@ -320,7 +329,7 @@ void judge_validity(const ScenarioPlan& plan,
   }
   forget_notices_without_objective(plan, result);
   result.timeline = events_of_all(replications);
-  judge_timeline(plan.keys.timeline, result);
+  judge_timeline(plan, result);
   note_absent_faults(plan.keys.timeline, replications, result);
   note_idle_faults(plan.keys.timeline, replications, result);
   note_unconnected_targets(plan, result);

@@ -100,6 +100,7 @@ struct ResourceResult {
   /// Of an allowance that has never run out: only its mean use over so long a time counts.
   /// Likewise.
   std::chrono::nanoseconds saves_for{};
+  bool is_meant_to_reject = false;  // a limit whose rejections the objectives allow; likewise
 
   /// The load that a longer run would show: that of its pool, or else its own.
   [[nodiscard]] PooledLoad lasting() const {
@@ -124,7 +125,7 @@ struct Overload {
   double turned_away_per_second = 0.0;
   std::int64_t waiting = 0;  // at the end
   std::string resource{};    // "cores"; empty for a backlog that no full resource explains
-  bool is_expected = false;  // by the objectives or claims that `check` judges; in no result file
+  bool is_expected = false;  // by the objectives or claims of the scenario; in no result file
 
   /// True for a full queue that rejects the excess, and so stays as it is.
   [[nodiscard]] bool is_shedding() const {

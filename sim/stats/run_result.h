@@ -351,6 +351,10 @@ struct RunResult {
   std::vector<MeasureRecord> evidence{};  // for the measures in the scenario; in no report
   std::vector<NamedValue> values{};       // "lost(messages)"
   std::vector<Overload> overloads{};
+  Standard standard = Standard::kRun;  // of the command that asked for it; in no result file
+  /// The real system has missed its objectives at this rate of requests, although it had no less
+  /// capacity and no more load than this run; in no result file.
+  std::optional<double> really_failed_at{};
   /// The phases that are pending at the end of the first replication; in no result file.
   std::vector<SlowProcess> slow_processes{};
   LaterRun later_run{};  // its events are not among `events`

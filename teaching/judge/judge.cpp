@@ -18,19 +18,6 @@ namespace napkin::planning {
 
 namespace {
 
-/// Further events for a run whose verdict is hidden by noise.
-constexpr std::uint64_t kRoundEffort = 2'000'000;
-
-/// An event that finds no server counts as a missed objective. But a design may leave a zone empty.
-void excuse_empty_zones(const ScenarioPlan& plan, RunResult& result) {
-  const bool is_excused = std::ranges::all_of(result.timeline, [](const TimelineEvent& event) {
-    return !event.outcome.is_missed() || event.target.find(".zone[") != std::string::npos;
-  });
-  if (is_excused && result.expectations.size() > plan.expectations.size()) {
-    result.expectations.resize(plan.expectations.size());
-  }
-}
-
 class DesignJudge {
  public:
   explicit DesignJudge(const JudgeRequest& request)
@@ -241,7 +228,7 @@ class DesignJudge {
       results.push_back(
           cold == 0 && round.result->replications == 1
               ? round.result
-              : std::make_shared<RunResult>(request_.runner.run(load(variant), 0, {})));
+              : std::make_shared<RunResult>(request_.runner.run(load(variant), {}, {})));
       round.events += results.back() == round.result ? 0 : results.back()->events;
       if (!results.back()->complete) {
         if (round.verdict != Verdict::kMissed) {
@@ -261,10 +248,17 @@ class DesignJudge {
     sort_loads(round.loads);
   }
 
+  /// A design may leave a zone empty.
+  [[nodiscard]] CompiledScenario read(const LoadRequest& request) const {
+    CompiledScenario scenario = request_.runner.load(request);
+    scenario.plan.allows_empty_places = true;
+    return scenario;
+  }
+
   [[nodiscard]] CompiledScenario load(const questions::RoundRequest& variant) const {
     LoadRequest request = request_.answer;
     request.rewrite = questions::as_answer_in(variant);
-    return request_.runner.load(request);
+    return read(request);
   }
 
   [[nodiscard]] CompiledScenario load(std::size_t round,
@@ -280,7 +274,7 @@ class DesignJudge {
       request.experiment = {
           .faults = fault.faults, .keeps_own_faults = true, .origin = loss->role.mark()};
     }
-    return request_.runner.load(request);
+    return read(request);
   }
 
   void run_all(const std::vector<Job>& jobs) const {
@@ -292,9 +286,7 @@ class DesignJudge {
   }
 
   void simulate(const CompiledScenario& scenario, RoundRun& run) const {
-    RunResult result = request_.runner.run(scenario, kRoundEffort, {});
-    excuse_empty_zones(scenario.plan, result);
-    run.result = std::make_shared<RunResult>(std::move(result));
+    run.result = std::make_shared<RunResult>(request_.runner.run(scenario, kStudyOfRound, {}));
   }
 
   /// The first round also shows the busy servers and the stores with records. If it does not end,
@@ -343,7 +335,7 @@ class DesignJudge {
   void find_step(std::size_t index, JudgedRound& round) const {
     round.step =
         deciding_step(scenarios_[index].plan, question_, round, [&](const KeyChange& change) {
-          return request_.runner.run(load(index, round.fault, {change}), 0, {});
+          return request_.runner.run(load(index, round.fault, {change}), {}, {});
         });
   }
 

@@ -34,15 +34,18 @@ bool is_about_answers(const ExpectationResult& objective) {
 }
 
 /// A worker or a partition that waits for the end of an outage is occupied, but not full.
-bool has_full_part(const RunResult& result) {
-  if (result.timeline.empty()) {
-    return full_part(result).has_value();
+Assessment findings_in(const RunResult& result) {
+  const auto has_full_hardware = [](const ComponentResult& part) {
+    const auto busiest = busiest_hardware(part);
+    return busiest && busiest->resource->utilisation > kBusyMost;
+  };
+  Assessment findings = assess(result);
+  if (const std::optional<FullPart> full = full_part(result);
+      full && !result.timeline.empty() &&
+      std::ranges::none_of(result.components, has_full_hardware)) {
+    std::erase(findings, finding_of(*full));
   }
-  return full_part(result) &&
-         std::ranges::any_of(result.components, [](const ComponentResult& part) {
-           const auto busiest = busiest_hardware(part);
-           return busiest && busiest->resource->utilisation > kBusyMost;
-         });
+  return findings;
 }
 
 /// A checker reads only some keys, so it may miss a lost write. Null if no answers are checked.
@@ -56,7 +59,7 @@ const NamedValue* loss_beside_checker(const RunResult& result) {
 }
 
 /// The backlog of an outage is no overload, because the promise limits the time to catch up.
-RunVerdict verdict_of(const RoundRun& run, bool is_outage) {
+RunVerdict verdict_of_run(const RoundRun& run, bool is_outage) {
   if (!run.result || !run.result->complete) {
     return {};
   }
@@ -90,7 +93,7 @@ RunVerdict verdict_of(const RoundRun& run, bool is_outage) {
     return {Verdict::kMissed, RoundFlaw::kUnmeasured, unmeasured};
   }
   const ExpectationResult* const urgent = by_urgency(result).front();
-  if (!is_outage && (!result.overloads.empty() || has_full_part(result))) {
+  if (!is_outage && verdict_of(findings_in(result), Standard::kRound) == Verdict::kMissed) {
     return {Verdict::kMissed, RoundFlaw::kOverload, urgent};
   }
   return {urgent->verdict,
@@ -143,8 +146,8 @@ void choose_scene(const RunVerdict& verdict, JudgedRound& round) {
 }  // namespace
 
 void judge_round(const std::vector<RoundRun>& runs, JudgedRound& round) {
-  const std::vector<RunVerdict> verdicts =
-      collected(runs, [&round](const RoundRun& run) { return verdict_of(run, round.is_outage); });
+  const std::vector<RunVerdict> verdicts = collected(
+      runs, [&round](const RoundRun& run) { return verdict_of_run(run, round.is_outage); });
   const auto decisive = std::ranges::max_element(verdicts, {}, &RunVerdict::weight);
   const RoundRun& run = runs.at(static_cast<std::size_t>(decisive - verdicts.begin()));
   round.verdict = decisive->verdict;

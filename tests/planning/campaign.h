@@ -49,10 +49,10 @@ class Campaign {
   /// Runs and charges the variants of a search. The campaign must outlive the runner.
   [[nodiscard]] Runner runner() {
     return {.run = [this](const CompiledScenario& variant,
-                          std::uint64_t effort,
+                          const Study& study,
                           const Steering& steering) {
       return counted(
-          run_study(variant.plan, {.seed = variant.plan.keys.run.seed}, effort, steering));
+          run_study(variant.plan, {.seed = variant.plan.keys.run.seed}, study, steering));
     }};
   }
 

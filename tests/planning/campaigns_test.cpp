@@ -24,7 +24,9 @@ constexpr double kRequests = 600;  // of a run as it is written
 constexpr std::uint64_t kOtherSeed = 1000;
 
 Trials simulated_trials(const LoadRequest& request, Campaign& campaign) {
-  return Trials({.scenario = request, .runner = campaign.runner(), .effort = 100'000});
+  return Trials({.scenario = request,
+                 .runner = campaign.runner(),
+                 .study = {.standard = Standard::kPlan, .effort = 100'000}});
 }
 
 RunResult independent_run(LoadRequest request,

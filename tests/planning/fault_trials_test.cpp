@@ -21,8 +21,8 @@ run: {duration: 15s}
 expect: [utilisation(db) < 50%]
 )"});
   const auto run =
-      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
-        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      [](const CompiledScenario& variant, const Study& study, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, study, steering);
       };
   return Trials(
       {.scenario = {.source = source, .settings = {"db.replicas=" + std::to_string(replicas)}},
@@ -56,8 +56,8 @@ run: {duration: 60s}
 expect: ["error_rate(page, after 20s) < 5%"]
 )"});
   const auto run =
-      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
-        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      [](const CompiledScenario& variant, const Study& study, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, study, steering);
       };
   Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
   return find_survival(trials, front.empty() ? "zone" : "web");
@@ -100,8 +100,8 @@ run: {duration: 25s}
 expect: [p95(page) < 100ms]
 )"});
   const auto run =
-      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
-        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      [](const CompiledScenario& variant, const Study& study, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, study, steering);
       };
   Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
   EXPECT_EQ(find_survival(trials, "any web[0]").verdict(), Verdict::kMet);

@@ -24,7 +24,7 @@ expect: [mean(get) < 50ms]
 /// The result of such a scenario by a formula: each living server is an M/M/1 queue with an equal
 /// share of the load, so the mean time is 10 ms / (1 - utilisation). A fault kills one server.
 inline RunResult result_by_formula(const CompiledScenario& variant,
-                                   std::uint64_t /*effort*/,
+                                   const Study& /*study*/,
                                    const Steering& /*steering*/) {
   const Traffic traffic(variant.plan);
   const ForecastLoad load = forecast_loads(traffic).at(0);

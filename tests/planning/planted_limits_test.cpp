@@ -108,11 +108,13 @@ TEST(PlantedLimit, OfAGarbageCollectorHasItsSizeInAPlan) {
 
 void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign) {
   SCOPED_TRACE(system.text());
-  const auto run = [&campaign](
-                       const CompiledScenario& variant, std::uint64_t, const Steering& steering) {
-    return campaign.counted(
-        run_study(variant.plan, {.seed = variant.plan.keys.run.seed}, 0, steering));
-  };
+  const auto run =
+      [&campaign](const CompiledScenario& variant, const Study& study, const Steering& steering) {
+        return campaign.counted(run_study(variant.plan,
+                                          {.seed = variant.plan.keys.run.seed},
+                                          study.with_effort(0, study.later_effort),
+                                          steering));
+      };
   Trials trials(
       {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
        .runner = {.run = run}});

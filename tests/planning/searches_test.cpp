@@ -40,9 +40,9 @@ TEST(CapacitySearch, RunsNoLoadThatIsHopelessByArithmetic) {
 TEST(CapacitySearch, EndsWhenTheCallerAsks) {
   int runs = 0;
   const auto run =
-      [&runs](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+      [&runs](const CompiledScenario& variant, const Study& study, const Steering& steering) {
         ++runs;
-        return result_by_formula(variant, effort, steering);
+        return result_by_formula(variant, study, steering);
       };
   Trials trials(
       {.scenario = web_request(), .runner = {.run = run, .go_on = [&runs] { return runs < 2; }}});
@@ -86,9 +86,9 @@ TEST(EstimateOfAScenario, GivesTheUtilisationWithoutARun) {
 
 TEST(CapacitySearch, LowersAnAnswerThatALongerRunRefutes) {
   const auto run = [](const CompiledScenario& variant,
-                      std::uint64_t effort,
+                      const Study& study,
                       const Steering& steering) {
-    RunResult result = result_by_formula(variant, effort, steering);
+    RunResult result = result_by_formula(variant, study, steering);
     if (result.duration > 30s && result.components[0].instances[0].resources[0].utilisation > 0.6) {
       result.expectations[0].verdict = Verdict::kMissed;
     }

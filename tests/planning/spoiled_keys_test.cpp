@@ -29,8 +29,8 @@ namespace napkin::planning {
 namespace {
 
 const Runner kPlainRunner{
-    .run = [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
-      return run_study(variant.plan, {}, effort, steering);
+    .run = [](const CompiledScenario& variant, const Study& study, const Steering& steering) {
+      return run_study(variant.plan, {}, study, steering);
     }};
 
 std::uint64_t number_from_environment(const char* name, std::uint64_t otherwise) {

@@ -7,12 +7,12 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/run/intentions.h"
 #include "sim/run/later/later_objectives.h"
 #include "sim/run/later/later_servers.h"
 #include "sim/run/later/pending_phases.h"
 #include "sim/run/later/phase_notices.h"
 #include "sim/run/later/run_on.h"
-#include "sim/run/stability.h"
 
 namespace napkin {
 

@@ -5,9 +5,9 @@
 #include "sim/measure/result_queries.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/run/intentions.h"
 #include "sim/run/later/later_servers.h"
 #include "sim/run/later/pending_phases.h"
-#include "sim/run/stability.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {

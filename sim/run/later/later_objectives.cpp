@@ -1,7 +1,7 @@
 #include "sim/run/later/later_objectives.h"
 
 #include "sim/base/units.h"
-#include "sim/run/stability.h"
+#include "sim/run/intentions.h"
 
 namespace napkin {
 

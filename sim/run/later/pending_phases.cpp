@@ -9,7 +9,7 @@
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/cache_states.h"
-#include "sim/run/stability.h"
+#include "sim/run/intentions.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {

@@ -2,15 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <tuple>
 #include <utility>
 
 #include "sim/base/assert.h"
 #include "sim/base/ranges.h"
-#include "sim/measure/result_queries.h"
-#include "sim/run/later/later_objectives.h"
 #include "sim/run/later/pending_phases.h"
-#include "sim/run/stability.h"
 
 namespace napkin {
 
@@ -31,10 +27,6 @@ Time in_round_units(Time time) {
   return (time + unit - Duration{1}) / unit * unit;
 }
 
-bool is_beyond_limit(const ExpectationResult& one) {
-  return one.verdict == Verdict::kMissed || one.failed || used_of_limit(one).value_or(0) > 1;
-}
-
 /// True if a jump of the calendar brings the phase nearer.
 bool advances_in_jumps(const SlowProcess& process) {
   using enum PhaseType;
@@ -44,15 +36,15 @@ bool advances_in_jumps(const SlowProcess& process) {
          (process.type == kChangeEnds && !process.is_open_ended);
 }
 
-/// Chooses the pauses of the later run, and judges its stretches.
+/// Chooses the pauses of the later run. A StretchJudge judges the stretches between them.
 class PhaseFollower {
  public:
   PhaseFollower(const ScenarioPlan& plan,
                 const RunResult& written,
                 const std::vector<std::size_t>& tested,
                 std::uint64_t effort)
-      : plan_(plan), written_(written), later_(plan), effort_(effort) {
-    later_.expectations.clear();
+      : written_(written), later_(plan), effort_(effort), judge_(plan, written, tested) {
+    later_.expectations = judge_.objectives();
     later_.claims.clear();
     later_.until.reset();
     later_.keys.run.trace = false;
@@ -65,14 +57,13 @@ class PhaseFollower {
         entry.when.until = std::min(entry.when.until.value_or(kTimeMax), written.duration);
       }
     }
-    std::ranges::for_each(tested, [this](std::size_t index) { watch(index); });
   }
 
   LaterCourse run(std::vector<SlowProcess> pending, Replications::Options options) && {
     course_.unreached = std::move(pending);
     const Pace pace{written_.duration, written_.replicated.front().events, written_.simulated()};
     const auto needs_jumps = [&](const SlowProcess& one) {
-      return advances_in_jumps(one) && matters(one) && !one.is_likely_harmless &&
+      return advances_in_jumps(one) && judge_.matters(one) && !one.is_likely_harmless &&
              !is_in_reach(one, pace);
     };
     has_skipped_ = written_.skipping.skipped > 0s;
@@ -97,44 +88,17 @@ class PhaseFollower {
     const RunResult& last = replications.results().front();
     course_.audit = last.audit;
     course_.run.events = last.events + last.skipping.pilot_events;
-    if (!last.complete) {
-      end_with_suspects();
-    }
+    course_.misses = judge_.misses();
     return std::move(course_);
   }
 
  private:
-  /// An objective in the later run. Its copies there are indices into the objectives of `later_`.
-  struct Watched {
-    std::size_t index = 0;
-    LaterUse use = LaterUse::kNone;
-    std::size_t whole = 0;                 // covers all stretches
-    std::optional<std::size_t> stretch{};  // covers the last one
-    double at_written_end = 0;             // the value of `whole`
-    std::optional<LaterMiss> suspect{};    // the miss of the last stretch
-  };
-
   /// The events that a run has needed until a time.
   struct Pace {
     Time now{0};
     std::uint64_t events = 0;
     Duration simulated{0};
   };
-
-  /// A window with a start marks the copy that keeps its evidence at a pause.
-  void watch(std::size_t index) {
-    Expectation copy = plan_.expectations[index];
-    Watched& watched = watched_.emplace_back(Watched{.index = index,
-                                                     .use = later_use_of(copy, written_.steady),
-                                                     .whole = later_.expectations.size()});
-    copy.measure.window.start = copy.measure.window.start.value_or(Time{0});
-    later_.expectations.push_back(copy);
-    if (watched.use == LaterUse::kShare) {
-      watched.stretch = later_.expectations.size();
-      copy.measure.window = {};
-      later_.expectations.push_back(std::move(copy));
-    }
-  }
 
   /// The simulated time that the rest of the effort allows.
   [[nodiscard]] Duration reach(const Pace& pace) const {
@@ -152,15 +116,9 @@ class PhaseFollower {
     return is_affordable(until, pace, skips_ && advances_in_jumps(process));
   }
 
-  [[nodiscard]] bool matters(const SlowProcess& process) const {
-    return std::ranges::any_of(watched_, [&](const Watched& one) {
-      return may_turn(process, plan_.expectations[one.index], one.use);
-    });
-  }
-
   [[nodiscard]] bool is_in_reach(const SlowProcess& process, const Pace& pace) const {
     const Time phase = std::max(process.next_phase, pace.now);
-    return matters(process) &&
+    return judge_.matters(process) &&
            is_affordable(add_saturating(phase, std::min(written_.measured(), written_.simulated())),
                          pace,
                          process) &&
@@ -188,179 +146,39 @@ class PhaseFollower {
   }
 
   std::optional<Time> begin(const RunResult& run, const std::vector<SlowProcess>& pending) {
-    for (Watched& watched : watched_) {
-      watched.at_written_end = run.expectations.at(watched.whole).value.value_or(0);
-    }
+    judge_.begin(run);
     length_ = written_.measured();
-    faults_end_ = run.duration;
     return next_pause(pending, {run.duration, run.events, run.simulated()}, false);
   }
 
   std::optional<Time> go_on(const RunResult& stretch) {
+    NAPKIN_ASSERT(stretch.duration > written_.duration);
     course_.run.until = stretch.duration;
     has_skipped_ = has_skipped_ || stretch.skipping.skipped > 0s;
     skips_ = skips_ && has_skipped_;
-    const auto overload = std::ranges::find_if(stretch.overloads, [&](const Overload& one) {
-      return !is_described(plan_, stretch, one) &&
-             find_in(written_.overloads, one.component, &Overload::component) == nullptr;
-    });
-    bool is_open = false;
-    std::erase_if(watched_, [&](Watched& watched) {
-      if (std::optional<LaterMiss> miss = miss_in(stretch, watched)) {
-        course_.misses.push_back(std::move(*miss));
-        return true;
-      }
-      if (overload != stretch.overloads.end() && !watched.suspect &&
-          watched.use != LaterUse::kFaultCount) {
-        watched.suspect = miss_of(stretch, watched, watched.whole);
-        watched.suspect->overload = *overload;
-      }
-      is_open = is_open || watched.suspect || is_close(stretch, watched);
-      return false;
-    });
-    if (watched_.empty()) {
+    const bool is_open =
+        judge_.judge(stretch, {.exists = period_ > 0s, .is_cut = has_part_of_period_});
+    if (judge_.has_lost_all()) {
       course_.unreached.clear();
       return std::nullopt;
     }
-    const std::optional<Time> next =
-        next_pause(pending_phases(later_, stretch),
-                   {stretch.duration, stretch.events, stretch.simulated()},
-                   is_open);
-    if (!next) {
-      end_with_suspects();
-    }
-    return next;
-  }
-
-  /// Nothing has refuted the misses of the last stretch.
-  void end_with_suspects() {
-    for (Watched& watched : watched_) {
-      if (watched.suspect) {
-        course_.misses.push_back(*std::exchange(watched.suspect, std::nullopt));
-      }
-    }
-  }
-
-  [[nodiscard]] static bool is_close(const RunResult& stretch, const Watched& watched) {
-    constexpr double kClose = 0.7;
-    if (!watched.stretch) {
-      return false;
-    }
-    const ExpectationResult& own = stretch.expectations.at(*watched.stretch);
-    return own.verdict == Verdict::kInconclusive && used_of_limit(own).value_or(0) > kClose;
-  }
-
-  /// A single missed stretch may hold a harm that passes, such as a cut-over. It is only a suspect,
-  /// and counts if the next stretch is missed too.
-  std::optional<LaterMiss> miss_in(const RunResult& stretch, Watched& watched) const {
-    const ExpectationResult& whole = stretch.expectations.at(watched.whole);
-    if (watched.use == LaterUse::kFaultCount) {
-      return exceeds_count(stretch, watched)
-                 ? std::optional(miss_of(stretch, watched, watched.whole))
-                 : std::nullopt;
-    }
-    const bool was_missed = watched.suspect && watched.suspect->then.verdict == Verdict::kMissed;
-    watched.suspect.reset();
-    if (whole.verdict == Verdict::kMissed) {
-      return miss_of(stretch, watched, watched.whole);
-    }
-    if (!watched.stretch || has_part_of_period_ ||
-        !is_beyond_limit(stretch.expectations.at(*watched.stretch))) {
-      if (is_beyond_limit(whole) && period_ > 0s) {  // a few cycles give too wide an interval
-        watched.suspect = miss_of(stretch, watched, watched.whole);
-      }
-      return std::nullopt;
-    }
-    LaterMiss miss = miss_of(stretch, watched, *watched.stretch);
-    miss.since = stretch.warm_up;
-    if (was_missed && miss.then.verdict == Verdict::kMissed) {
-      return miss;
-    }
-    watched.suspect = std::move(miss);
-    return std::nullopt;
-  }
-
-  /// The failures that the system also has without a fault count only within the written run.
-  [[nodiscard]] bool exceeds_count(const RunResult& stretch, const Watched& watched) const {
-    const Expectation& objective = plan_.expectations[watched.index];
-    double usual = 0;
-    const auto* const operation =
-        find_in(written_.operations, objective.measure.target.text(), &OperationResult::name);
-    const auto fault = std::ranges::find_if(written_.timeline, &TimelineEvent::is_fault);
-    if (operation != nullptr && fault != written_.timeline.end() && fault->since > 0s) {
-      usual = static_cast<double>(operation->failures.total(Time{0}, fault->since)) /
-              to_seconds(fault->since) / written_.replications;
-    }
-    const double added = stretch.expectations.at(watched.whole).value.value_or(0) -
-                         watched.at_written_end -
-                         usual * to_seconds(stretch.duration - written_.duration);
-    return stretch.warm_up <= faults_end_ &&
-           written_.expectations[watched.index].value.value_or(0) + added > objective.limit.value &&
-           is_beyond_limit(stretch.expectations.at(watched.whole));
-  }
-
-  /// The cause is the last suspicious process that had acted by then. A backlog that has begun
-  /// after the written end is only a symptom.
-  [[nodiscard]] LaterMiss miss_of(const RunResult& stretch,
-                                  const Watched& watched,
-                                  std::size_t copy) const {
-    const auto rank = [&](const SlowProcess& one) {
-      const bool is_symptom =
-          one.type == PhaseType::kBacklogGrows &&
-          find_in(written_.slow_processes, one.type, &SlowProcess::type) == nullptr;
-      return std::tuple(!is_symptom,
-                        !one.is_likely_harmless,
-                        one.type != PhaseType::kOverload,
-                        one.period > 0s || one.next_phase + 1s < stretch.duration,
-                        one.next_phase);
-    };
-    LaterMiss miss{watched.index, stretch.expectations.at(copy), stretch.duration};
-    miss.has_skipped = stretch.skipping.skipped > 0s;
-    for (const SlowProcess& one : followed_) {
-      if (may_turn(one, plan_.expectations[watched.index], watched.use) &&
-          (!miss.cause || rank(one) > rank(*miss.cause))) {
-        miss.cause = one;
-      }
-    }
-    return miss;
-  }
-
-  /// Keeps the first known phase of each process for `miss_of`.
-  void note_followed(const SlowProcess& process) {
-    const auto same = std::ranges::find_if(followed_, [&process](const SlowProcess& one) {
-      return one.type == process.type && one.subject == process.subject;
-    });
-    if (same == followed_.end()) {
-      followed_.push_back(process);
-    } else if (same->is_open_ended) {
-      same->next_phase = process.next_phase;
-      same->is_open_ended = process.is_open_ended;
-    }
-    if (is_of_fault(process)) {
-      faults_end_ = std::max(faults_end_, in_round_units(process.next_phase) + length_);
-    }
-  }
-
-  /// True for a leak that has not filled the memory long after it was due, because the replicas
-  /// restart in time, for example with each deployment.
-  [[nodiscard]] bool is_always_reset(const SlowProcess& process, Time now) const {
-    return process.type == PhaseType::kMemoryFills && process.next_phase > now &&
-           std::ranges::any_of(followed_, [&](const SlowProcess& first) {
-             return first.type == process.type && first.subject == process.subject &&
-                    first.next_phase < now - first.period / 2;
-           });
+    return next_pause(pending_phases(later_, stretch),
+                      {stretch.duration, stretch.events, stretch.simulated()},
+                      is_open);
   }
 
   /// A stretch leads to the next phase, or measures the state after the last one. With a cycle, it
   /// has whole periods, so that the cycle counts with its share of the time.
   std::optional<Time> next_pause(std::vector<SlowProcess> pending, const Pace& pace, bool is_open) {
     const Time now = pace.now;
-    std::erase_if(pending, [&](const SlowProcess& one) { return is_always_reset(one, now); });
+    std::erase_if(pending,
+                  [&](const SlowProcess& one) { return judge_.is_always_reset(one, now); });
     const std::optional<Time> phase = next_phase(pending, pace);
-    // The process that has just had its phase may no longer declare it.
+    // A process disappears from the list after its phase, so `awaits_state_` remembers that the
+    // next stretch must measure its effect.
     const bool has_passed = awaits_state_;
     for (const SlowProcess& one : pending) {
-      if (matters(one) && is_affordable(add_saturating(now, one.period), pace, one)) {
+      if (judge_.matters(one) && is_affordable(add_saturating(now, one.period), pace, one)) {
         period_ = std::max(period_, in_round_units(one.period));
       }
     }
@@ -402,24 +220,21 @@ class PhaseFollower {
     }
     awaits_state_ = false;
     for (const SlowProcess& one : pending) {
-      if (matters(one) && one.next_phase <= now + length) {
-        note_followed(one);
+      if (judge_.matters(one) && one.next_phase <= now + length) {
+        judge_.note_followed(one, in_round_units(one.next_phase) + length_);
         awaits_state_ = awaits_state_ || one.next_phase > now;
       }
     }
     return now + length;
   }
 
-  const ScenarioPlan& plan_;
   const RunResult& written_;
   ScenarioPlan later_;
   std::uint64_t effort_;
-  std::vector<Watched> watched_;  // the objectives that have held so far
-  std::vector<SlowProcess> followed_;
+  StretchJudge judge_;
   LaterCourse course_;
   Duration length_{0};         // of a stretch that measures a state
   Duration period_{0};         // of the slowest cycle in reach
-  Time faults_end_{0};         // stretches that begin later have no harm of a fault
   bool awaits_state_ = false;  // the last stretch had a phase, so the next one measures its state
   bool has_part_of_period_ = false;  // the last stretch misstates the share of a cycle
   int doublings_ = 0;

@@ -11,22 +11,12 @@
 #include <optional>
 #include <vector>
 
+#include "sim/run/later/stretch_judge.h"
 #include "sim/run/replications.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin {
-
-/// An objective that holds in the written run, and not afterwards.
-struct LaterMiss {
-  std::size_t objective = 0;    ///< An index into the objectives of the plan.
-  ExpectationResult then{};     ///< The figure that misses the limit.
-  Time until{0};                ///< A run of this duration shows the miss,
-  std::optional<Time> since{};  ///< with this warm-up if the earlier time would dilute it.
-  std::optional<SlowProcess> cause{};
-  std::optional<Overload> overload{};  ///< Set if the figure holds, but a backlog keeps growing.
-  bool has_skipped = false;            ///< The run has skipped time to get there.
-};
 
 struct LaterCourse {
   LaterRun run{};

@@ -44,7 +44,7 @@ RunResult run_with_pauses(const ScenarioPlan& plan, std::vector<RunResult>& look
   };
   const auto is_count = [](const Measure& one) { return one.kind == QuantityKind::kCount; };
   const Pacing pacing{.first_pause = 3s, .next_pause = next, .is_total = is_count};
-  return run_study(plan, {}, 0, {.pacing = &pacing});
+  return run_study(plan, {}, {}, {.pacing = &pacing});
 }
 
 TEST(Pacing, KeepsTheCourseAndTheTotalsOfEachReplication) {

@@ -261,7 +261,7 @@ expect: ['lag(db) < 1s', 'lag(db, 0s..5s) < 3s', 'lag(db) < 3s']
   Diagnostics diagnostics;
   const ScenarioPlan plan = plan_of(text, diagnostics);
   diagnostics.throw_if_any();
-  const RunResult result = run_study(plan, {.seed = 1, .threads = 1}, 20'000'000);
+  const RunResult result = run_study(plan, {.seed = 1, .threads = 1}, {.effort = kCheckEffort});
   EXPECT_EQ(result.replications, 1U);
   EXPECT_EQ(result.expectations[0].verdict, Verdict::kMissed);
   EXPECT_EQ(result.expectations[1].verdict, Verdict::kMet);

@@ -1,11 +1,12 @@
-#include "sim/run/stability.h"
+#include "sim/run/intentions.h"
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
+#include "sim/measure/result_queries.h"
+#include "sim/model/steady_loads.h"
+#include "sim/net/request.h"
 
 namespace napkin {
 
@@ -50,24 +51,41 @@ bool is_described(const ScenarioPlan& plan, const RunResult& result, const Overl
          (overload.is_shedding() && sees_rejections(plan, result, overload));
 }
 
-void judge_stability(const ScenarioPlan& plan, RunResult& result) {
-  const auto is_met = [](const ExpectationResult& one) { return one.verdict == Verdict::kMet; };
-  if (!std::ranges::all_of(result.expectations, is_met)) {
+std::vector<std::string> full_limiters(const ScenarioPlan& plan) {
+  std::vector<std::string> names;
+  for (const ResourceForecast& one : steady_loads(Traffic(plan)).known) {
+    if (one.rejects && one.load > 1) {
+      names.push_back(one.name);
+    }
+  }
+  return names;
+}
+
+void mark_intended_rejections(const std::vector<std::string>& limiters,
+                              const ScenarioPlan& plan,
+                              RunResult& result) {
+  const auto suffers_rejections = [&result](const ExpectationResult& objective) {
+    const auto* const own =
+        find_in(result.operations, objective.measure.target, &OperationResult::name);
+    return !holds(objective) &&
+           (own == nullptr || own->tally.failed.contains(to_string(Status::kRateLimited)));
+  };
+  if (limiters.empty() || std::ranges::any_of(result.expectations, suffers_rejections)) {
     return;
   }
-  for (Overload& overload : result.overloads) {
-    overload.is_expected = is_described(plan, result, overload);
-  }
-  if (const Overload* const overload = find_in(result.overloads, false, &Overload::is_expected)) {
-    result.expectations.push_back(
-        {.text = "the system is stable",
-         .position =
-             result.expectations.empty() ? SourcePosition{} : result.expectations.front().position,
-         .verdict = Verdict::kInconclusive,
-         .reason = fmt::format(
-             "{} is overloaded at the end, so a longer run may miss the objectives; if this is "
-             "intended, add an objective that demands its effect, such as a p99 above a limit",
-             overload->address)});
+  for (ComponentResult& component : result.components) {
+    const Overload shedding{.component = component.name, .turned_away_per_second = 1};
+    const auto* const own = find_in(result.overloads, component.name, &Overload::component);
+    if (!is_described(plan, result, own == nullptr ? shedding : *own)) {
+      continue;
+    }
+    for (InstanceResult& instance : component.instances) {
+      for (ResourceResult& resource : instance.resources) {
+        resource.is_meant_to_reject =
+            resource.exhaustion == Exhaustion::kWaits &&
+            find_in(limiters, component.name + "." + resource.name) != nullptr;
+      }
+    }
   }
 }
 

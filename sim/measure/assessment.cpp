@@ -1,0 +1,180 @@
+#include "sim/measure/assessment.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+
+#include <fmt/format.h>
+
+#include "sim/base/assert.h"
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin {
+
+namespace {
+
+struct VerdictRow {
+  FindingKind kind;
+  std::array<Verdict, static_cast<std::size_t>(Standard::kRound) + 1> by_standard;
+};
+
+constexpr Verdict kFine = Verdict::kMet;
+constexpr Verdict kOpen = Verdict::kInconclusive;
+constexpr Verdict kMiss = Verdict::kMissed;
+
+// The manual shows this table in docs/method.md.
+// clang-format off
+constexpr VerdictRow kVerdictTable[] = {
+    //                                 run    check  change load   plan   round
+    {FindingKind::kOverload,          {kFine, kOpen, kMiss, kMiss, kMiss, kMiss}},
+    {FindingKind::kUnjudgedOverload,  {kFine, kOpen, kMiss, kMiss, kMiss, kMiss}},
+    {FindingKind::kDescribedOverload, {kFine, kFine, kFine, kMiss, kMiss, kMiss}},
+    {FindingKind::kIntendedRejection, {kFine, kFine, kFine, kFine, kFine, kMiss}},
+    {FindingKind::kFullPart,          {kFine, kFine, kFine, kFine, kMiss, kMiss}},
+    {FindingKind::kNearlyFullPart,    {kFine, kFine, kFine, kFine, kOpen, kMiss}},
+    {FindingKind::kLaterMiss,         {kOpen, kOpen, kOpen, kMiss, kMiss, kOpen}},
+    {FindingKind::kRealFailure,       {kFine, kFine, kFine, kMiss, kMiss, kFine}},
+};
+// clang-format on
+static_assert(std::size(kVerdictTable) == static_cast<std::size_t>(FindingKind::kRealFailure) + 1);
+static_assert(std::ranges::is_sorted(kVerdictTable, {}, &VerdictRow::kind));
+
+/// The full resources that are meant to reject requests, by component and name.
+std::vector<std::pair<std::string, std::string>> intended_limits(const RunResult& result) {
+  std::vector<std::pair<std::string, std::string>> limits;
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        const auto is_its = [&](const Overload& one) {
+          return one.component == component.name && one.resource == resource.name;
+        };
+        if (resource.is_meant_to_reject &&
+            (taken_share(resource) > kBusyMost || std::ranges::any_of(result.overloads, is_its))) {
+          add_once(limits, std::pair(component.name, resource.name));
+        }
+      }
+    }
+  }
+  return limits;
+}
+
+FindingKind kind_of_overload(const RunResult& result, const Overload& overload) {
+  return overload.is_expected          ? FindingKind::kDescribedOverload
+         : result.expectations.empty() ? FindingKind::kUnjudgedOverload
+                                       : FindingKind::kOverload;
+}
+
+Verdict worst_of_objectives(const RunResult& result) {
+  Verdict worst = Verdict::kMet;
+  for (const ExpectationResult& objective : result.expectations) {
+    worst = worse_of(worst, objective.verdict);
+  }
+  return worst;
+}
+
+ExpectationResult stability_line(const RunResult& result, const Overload& overload) {
+  return {.text = "the system is stable",
+          .position =
+              result.expectations.empty() ? SourcePosition{} : result.expectations.front().position,
+          .verdict = Verdict::kInconclusive,
+          .reason = fmt::format(
+              "{} is overloaded at the end, so a longer run may miss the objectives; if this is "
+              "intended, add an objective that demands its effect, such as a p99 above a limit",
+              overload.address)};
+}
+
+}  // namespace
+
+std::optional<FullPart> full_part(const RunResult& result) {
+  std::optional<FullPart> full;
+  if (std::ranges::any_of(result.operations, std::identity(), &OperationResult::closed_loop)) {
+    return full;
+  }
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        if (!resource.is_meant_to_reject &&
+            taken_share(resource) > (full ? full->busy : kBusyMost)) {
+          full = {component.name, taken_share(resource)};
+        }
+      }
+    }
+  }
+  return full;
+}
+
+Finding finding_of(const FullPart& full) {
+  NAPKIN_ASSERT(full.busy > kBusyMost);
+  return {full.busy >= kAlwaysBusy ? FindingKind::kFullPart : FindingKind::kNearlyFullPart,
+          full.name};
+}
+
+Assessment assess(const RunResult& result) {
+  Assessment findings;
+  const auto intended = intended_limits(result);
+  for (const auto& [component, resource] : intended) {
+    findings.push_back({FindingKind::kIntendedRejection, component});
+  }
+  for (const Overload& overload : result.overloads) {
+    if (find_in(intended, std::pair(overload.component, overload.resource)) == nullptr) {
+      findings.push_back({kind_of_overload(result, overload), overload.component});
+    }
+  }
+  if (const std::optional<FullPart> full = full_part(result)) {
+    findings.push_back(finding_of(*full));
+  }
+  for (const Notice& notice : result.notices.all) {
+    if (notice.code == NoticeCode::kLaterOverload) {
+      findings.push_back({FindingKind::kLaterMiss, notice.subject});
+    }
+  }
+  if (result.really_failed_at) {
+    findings.push_back({FindingKind::kRealFailure});
+  }
+  return findings;
+}
+
+Verdict verdict_of(FindingKind kind, Standard standard) {
+  return kVerdictTable[static_cast<std::size_t>(kind)].by_standard.at(
+      static_cast<std::size_t>(standard));
+}
+
+Verdict verdict_of(const Assessment& findings, Standard standard) {
+  Verdict worst = Verdict::kMet;
+  for (const Finding& finding : findings) {
+    worst = worse_of(worst, verdict_of(finding.kind, standard));
+  }
+  return worst;
+}
+
+Verdict verdict_of(const RunResult& result, Standard standard) {
+  return worse_of(worst_of_objectives(result), verdict_of(assess(result), standard));
+}
+
+std::vector<ExpectationResult> verdict_lines(const RunResult& result) {
+  std::vector<ExpectationResult> lines = result.expectations;
+  const auto leaves_it_open = [&result](const Overload& one) {
+    return verdict_of(kind_of_overload(result, one), result.standard) == Verdict::kInconclusive;
+  };
+  if (const auto overload = std::ranges::find_if(result.overloads, leaves_it_open);
+      overload != result.overloads.end() && worst_of_objectives(result) == Verdict::kMet) {
+    lines.push_back(stability_line(result, *overload));
+  }
+  if (result.really_failed_at) {
+    lines.push_back({.text = "the real system",
+                     .verdict = Verdict::kMissed,
+                     .reason = "it has missed the objectives at " +
+                               format_quantity(QuantityKind::kRate, *result.really_failed_at)});
+  }
+  return lines;
+}
+
+std::vector<ExpectationResult> urgent_lines(const RunResult& result) {
+  const std::vector<ExpectationResult> lines = verdict_lines(result);
+  return collected(by_urgency(lines), [](const ExpectationResult* one) { return *one; });
+}
+
+}  // namespace napkin

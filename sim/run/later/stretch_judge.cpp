@@ -1,0 +1,199 @@
+#include "sim/run/later/stretch_judge.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "sim/base/assert.h"
+#include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
+#include "sim/run/intentions.h"
+
+namespace napkin {
+
+namespace {
+
+bool is_beyond_limit(const ExpectationResult& one) {
+  return one.verdict == Verdict::kMissed || one.failed || used_of_limit(one).value_or(0) > 1;
+}
+
+}  // namespace
+
+StretchJudge::StretchJudge(const ScenarioPlan& plan,
+                           const RunResult& written,
+                           const std::vector<std::size_t>& tested)
+    : plan_(plan), written_(written) {
+  std::ranges::for_each(tested, [this](std::size_t index) { watch(index); });
+}
+
+/// A window with a start marks the copy that keeps its evidence at a pause.
+void StretchJudge::watch(std::size_t index) {
+  Expectation copy = plan_.expectations[index];
+  Watched& watched = watched_.emplace_back(
+      Watched{.index = index, .use = later_use_of(copy, written_.steady), .whole = copies_.size()});
+  copy.measure.window.start = copy.measure.window.start.value_or(Time{0});
+  copies_.push_back(copy);
+  if (watched.use == LaterUse::kShare) {
+    watched.stretch = copies_.size();
+    copy.measure.window = {};
+    copies_.push_back(std::move(copy));
+  }
+}
+
+bool StretchJudge::matters(const SlowProcess& process) const {
+  return std::ranges::any_of(watched_, [&](const Watched& one) {
+    return may_turn(process, plan_.expectations[one.index], one.use);
+  });
+}
+
+void StretchJudge::begin(const RunResult& run) {
+  NAPKIN_ASSERT(run.expectations.size() >= copies_.size());
+  for (Watched& watched : watched_) {
+    watched.at_written_end = run.expectations[watched.whole].value.value_or(0);
+  }
+  counts_until_ = run.duration;
+}
+
+bool StretchJudge::judge(const RunResult& stretch, Cycle cycle) {
+  NAPKIN_ASSERT(stretch.expectations.size() >= copies_.size());
+  const auto overload = std::ranges::find_if(stretch.overloads, [&](const Overload& one) {
+    return !is_described(plan_, stretch, one) &&
+           find_in(written_.overloads, one.component, &Overload::component) == nullptr;
+  });
+  bool is_open = false;
+  std::erase_if(watched_, [&](Watched& watched) {
+    if (std::optional<LaterMiss> miss = miss_in(stretch, cycle, watched)) {
+      misses_.push_back(std::move(*miss));
+      return true;
+    }
+    if (overload != stretch.overloads.end() && !watched.suspect &&
+        watched.use != LaterUse::kFaultCount) {
+      watched.suspect = miss_of(stretch, watched, watched.whole);
+      watched.suspect->overload = *overload;
+    }
+    is_open = is_open || watched.suspect || is_close(stretch, watched);
+    return false;
+  });
+  return is_open;
+}
+
+std::vector<LaterMiss> StretchJudge::misses() const {
+  std::vector<LaterMiss> all = misses_;
+  for (const Watched& watched : watched_) {
+    if (watched.suspect) {
+      all.push_back(*watched.suspect);
+    }
+  }
+  return all;
+}
+
+bool StretchJudge::is_close(const RunResult& stretch, const Watched& watched) {
+  constexpr double kClose = 0.7;
+  if (!watched.stretch) {
+    return false;
+  }
+  const ExpectationResult& own = stretch.expectations.at(*watched.stretch);
+  return own.verdict == Verdict::kInconclusive && used_of_limit(own).value_or(0) > kClose;
+}
+
+/// A single missed stretch may hold a harm that passes, such as a cut-over. It is only a suspect,
+/// and counts if the next stretch is missed too.
+std::optional<LaterMiss> StretchJudge::miss_in(const RunResult& stretch,
+                                               Cycle cycle,
+                                               Watched& watched) const {
+  const ExpectationResult& whole = stretch.expectations.at(watched.whole);
+  if (watched.use == LaterUse::kFaultCount) {
+    return exceeds_count(stretch, watched) ? std::optional(miss_of(stretch, watched, watched.whole))
+                                           : std::nullopt;
+  }
+  const bool was_missed = watched.suspect && watched.suspect->then.verdict == Verdict::kMissed;
+  watched.suspect.reset();
+  if (whole.verdict == Verdict::kMissed) {
+    return miss_of(stretch, watched, watched.whole);
+  }
+  if (!watched.stretch || cycle.is_cut ||
+      !is_beyond_limit(stretch.expectations.at(*watched.stretch))) {
+    if (is_beyond_limit(whole) && cycle.exists) {  // a few cycles give too wide an interval
+      watched.suspect = miss_of(stretch, watched, watched.whole);
+    }
+    return std::nullopt;
+  }
+  LaterMiss miss = miss_of(stretch, watched, *watched.stretch);
+  miss.since = stretch.warm_up;
+  if (was_missed && miss.then.verdict == Verdict::kMissed) {
+    return miss;
+  }
+  watched.suspect = std::move(miss);
+  return std::nullopt;
+}
+
+/// The failures that the system also has without a fault count only within the written run.
+bool StretchJudge::exceeds_count(const RunResult& stretch, const Watched& watched) const {
+  const Expectation& objective = plan_.expectations[watched.index];
+  double usual = 0;
+  const auto* const operation =
+      find_in(written_.operations, objective.measure.target.text(), &OperationResult::name);
+  const auto fault = std::ranges::find_if(written_.timeline, &TimelineEvent::is_fault);
+  if (operation != nullptr && fault != written_.timeline.end() && fault->since > 0s) {
+    usual = static_cast<double>(operation->failures.total(Time{0}, fault->since)) /
+            to_seconds(fault->since) / written_.replications;
+  }
+  const double added = stretch.expectations.at(watched.whole).value.value_or(0) -
+                       watched.at_written_end -
+                       usual * to_seconds(stretch.duration - written_.duration);
+  return stretch.warm_up <= counts_until_ &&
+         written_.expectations[watched.index].value.value_or(0) + added > objective.limit.value &&
+         is_beyond_limit(stretch.expectations.at(watched.whole));
+}
+
+/// The cause is the last suspicious process that had acted by then. A backlog that has begun
+/// after the written end is only a symptom.
+LaterMiss StretchJudge::miss_of(const RunResult& stretch,
+                                const Watched& watched,
+                                std::size_t copy) const {
+  const auto rank = [&](const SlowProcess& one) {
+    const bool is_symptom =
+        one.type == PhaseType::kBacklogGrows &&
+        find_in(written_.slow_processes, one.type, &SlowProcess::type) == nullptr;
+    return std::tuple(!is_symptom,
+                      !one.is_likely_harmless,
+                      one.type != PhaseType::kOverload,
+                      one.period > 0s || one.next_phase + 1s < stretch.duration,
+                      one.next_phase);
+  };
+  LaterMiss miss{watched.index, stretch.expectations.at(copy), stretch.duration};
+  miss.has_skipped = stretch.skipping.skipped > 0s;
+  for (const SlowProcess& one : followed_) {
+    if (may_turn(one, plan_.expectations[watched.index], watched.use) &&
+        (!miss.cause || rank(one) > rank(*miss.cause))) {
+      miss.cause = one;
+    }
+  }
+  return miss;
+}
+
+/// Keeps the first known phase of each process for `miss_of`.
+void StretchJudge::note_followed(const SlowProcess& process, Time counts_until) {
+  const auto same = std::ranges::find_if(followed_, [&process](const SlowProcess& one) {
+    return one.type == process.type && one.subject == process.subject;
+  });
+  if (same == followed_.end()) {
+    followed_.push_back(process);
+  } else if (same->is_open_ended) {
+    same->next_phase = process.next_phase;
+    same->is_open_ended = process.is_open_ended;
+  }
+  if (is_of_fault(process)) {
+    counts_until_ = std::max(counts_until_, counts_until);
+  }
+}
+
+bool StretchJudge::is_always_reset(const SlowProcess& process, Time now) const {
+  return process.type == PhaseType::kMemoryFills && process.next_phase > now &&
+         std::ranges::any_of(followed_, [&](const SlowProcess& first) {
+           return first.type == process.type && first.subject == process.subject &&
+                  first.next_phase < now - first.period / 2;
+         });
+}
+
+}  // namespace napkin
