@@ -138,6 +138,11 @@ JudgedLine judged_line(const ClaimResult& claim) {
           .precision = precision_text(claim)};
 }
 
+bool is_too_close_to_tell(const ExpectationResult& objective) {
+  return objective.verdict == Verdict::kInconclusive && !objective.invalid &&
+         objective.reason.starts_with("too close to tell");
+}
+
 std::string expected_text(const JudgedLine& line) {
   return line.says.empty() ? line.text : line.text + " " + line.limit;  // objectives contain it
 }

@@ -31,6 +31,11 @@ struct JudgedLine {
 [[nodiscard]] JudgedLine judged_line(const ExpectationResult& expectation);
 [[nodiscard]] JudgedLine judged_line(const ClaimResult& claim);
 
+/// True if an objective is inconclusive because the interval of its value contains the limit. Other
+/// reasons, such as a failed audit or an untested load, say nothing about the distance to the
+/// limit.
+[[nodiscard]] bool is_too_close_to_tell(const ExpectationResult& objective);
+
 /// "p99(view) < 60ms", or for a claim "rate(view) 1k/s +-50%".
 [[nodiscard]] std::string expected_text(const JudgedLine& line);
 

@@ -11,6 +11,7 @@
 
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/search_text.h"
+#include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/fullness.h"
@@ -287,9 +288,16 @@ std::string limit_text(const planning::Limit& limit) {
   const std::string text = !limit.arithmetic.empty() ? limit.arithmetic
                            : limit.misfit            ? misfit_text(*limit.misfit)
                                                      : trouble_text(limit.shortfall);
-  return text.empty()                        ? "no run confirms the load"
-         : limit.verdict == Verdict::kMissed ? text
-                                             : text + ", which is too close to tell";
+  if (text.empty() || limit.verdict == Verdict::kMissed) {
+    return text.empty() ? "no run confirms the load" : text;
+  }
+  const std::optional<ExpectationResult>& unmet = limit.shortfall.unmet;
+  if (!unmet || unmet->verdict != Verdict::kInconclusive || is_too_close_to_tell(*unmet)) {
+    return text + ", which is too close to tell";
+  }
+  const bool names_objective = text.find(unmet->text) != std::string::npos;
+  const bool adds_reason = names_objective && !text.ends_with(unmet->reason);
+  return text + ", which is undecided" + (adds_reason ? ": " + unmet->reason : "");
 }
 
 std::string cost_sentence(const WholePlan& plan) {

@@ -12,6 +12,7 @@
 #include "reports/event_text.h"
 #include "reports/teaching/real_size_text.h"
 #include "reports/teaching/step_hints.h"
+#include "reports/verdicts.h"
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -133,11 +134,32 @@ std::string waiting_text(const JudgedRound& round) {
                                to_seconds(Duration(late->open.max())));
 }
 
+/// Null if the run of the round has passed all audits, and without a run.
+const AuditLine* failed_audit(const JudgedRound& round) {
+  return round.result ? find_in(round.result->audit, false, &AuditLine::ok) : nullptr;
+}
+
+std::string undecided_text(const ExpectationResult& objective) {
+  if (is_too_close_to_tell(objective)) {
+    return fmt::format("{} is too close to its limit to decide. Give the design more reserve.",
+                       objective.measure.text);
+  }
+  return fmt::format("{} is undecided{}{}.",
+                     objective.text,
+                     objective.reason.empty() ? "" : ": ",
+                     objective.reason);
+}
+
 std::string measured_cause_of(const JudgedRound& round) {
   if (round.flaw == RoundFlaw::kStopped) {
     return "Not judged: " + (round.result ? round.result->incomplete_reason : "stopped") + ".";
   }
   const RunResult& result = *round.result;
+  if (const AuditLine* const failed = failed_audit(round)) {
+    return fmt::format(
+        "Not judged: the audit \"{}\" failed. This is a defect of napkin, not of the design.",
+        failed->name);
+  }
   const ExpectationResult& objective = result.expectations.at(round.objective);
   const std::string cause =
       is_report_of_tester(round) ? "" : short_cause_text(result, round.objective);
@@ -162,14 +184,14 @@ std::string measured_cause_of(const JudgedRound& round) {
       break;
   }
   if (round.verdict == Verdict::kInconclusive) {
-    return fmt::format("{} is too close to its limit to decide. Give the design more reserve.",
-                       objective.measure.text);
+    return undecided_text(objective);
   }
   return two_sentences(value_and_limit_text(objective), cause);
 }
 
 std::string cause_of(const JudgedRound& round) {
-  return round.says + (round.says.empty() ? "" : " ") + measured_cause_of(round);
+  const bool says_flaw = !round.says.empty() && failed_audit(round) == nullptr;
+  return (says_flaw ? round.says + " " : "") + measured_cause_of(round);
 }
 
 /// The components that lose a round, and the target of its fault.

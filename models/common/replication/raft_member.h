@@ -37,6 +37,11 @@ class RaftMember final : public StoreMember,
 
   [[nodiscard]] structures::Structure& structure() override { return *structure_; }
 
+  /// The loss of the disk empties the structure at once. The log is cleared only by the restart.
+  [[nodiscard]] Position data_position() const override {
+    return has_lost_log_ ? Position{} : log_.applied;
+  }
+
   [[nodiscard]] bool leads() const override { return raft_.leads(); }
 
   [[nodiscard]] std::uint64_t term() const override { return raft_.term(); }

@@ -150,6 +150,9 @@ class StoreMember : public KeyedServer {
 
   [[nodiscard]] const MemberLog& log() const { return log_; }
 
+  /// The records whose effect is in its structure.
+  [[nodiscard]] virtual Position data_position() const { return log_.applied; }
+
   [[nodiscard]] const std::vector<AcknowledgedWrites>& acknowledged() const {
     return acknowledged_;
   }

@@ -276,17 +276,16 @@ AuditLine ShardedStore::agreement() const {
   AuditLine line{.name = fmt::format("copies of {} have the same data", name())};
   std::map<std::tuple<std::size_t, std::uint64_t, std::uint64_t>, std::uint64_t> digests;
   for (const auto& member : members_) {
-    const MemberLog& log = member->log();
-    if (!member->has_structure() || member->host().is_retired() || log.applied.records == 0) {
+    const std::uint64_t records = member->data_position().records;
+    if (!member->has_structure() || member->host().is_retired() || records == 0) {
       continue;
     }
-    const std::uint64_t term = log.terms.epoch_of(log.applied.records - 1);
+    const std::uint64_t term = member->log().terms.epoch_of(records - 1);
     const std::uint64_t digest = member->structure().digest();
-    const auto [known, is_new] =
-        digests.try_emplace({member->shard(), term, log.applied.records}, digest);
+    const auto [known, is_new] = digests.try_emplace({member->shard(), term, records}, digest);
     if (known->second != digest) {
       line.ok = false;
-      line.detail = fmt::format("{} after record {}", member->address(), log.applied.records);
+      line.detail = fmt::format("{} after record {}", member->address(), records);
     }
   }
   return line;

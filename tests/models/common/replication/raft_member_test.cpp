@@ -74,6 +74,20 @@ TEST(RaftMember, AMemberThatLostItsDiskGetsTheDataAgain) {
   EXPECT_EQ(outcome.value("violations(db)"), 0);
 }
 
+/// No write follows the loss, so the other members stay at the last record of the dead one.
+TEST(RaftMember, ALostDiskIsNoCopyThatDiffers) {
+  for (const char* const victim : {"primary", "node[1]"}) {
+    const Outcome outcome = use(fmt::format(R"({{at: 4s, set: users.rate_factor, to: 0}},
+        {{at: 5s, kill: "db.shard[0].{}", disk_lost: true}})",
+                                            victim),
+                                "replicas: 3, rows: 1000");
+    EXPECT_TRUE(
+        find_named(outcome.result.audit, "copies of db have the same data", &AuditLine::name).ok)
+        << victim;
+    EXPECT_EQ(outcome.value("lost(db)"), 0) << victim;
+  }
+}
+
 /// The server loses its disk twice. The messages with which it asked for admission after the first
 /// loss arrive late.
 TEST(RaftMember, ALateRequestForAdmissionChangesNothing) {
