@@ -151,9 +151,43 @@ void PushService::note_undelivered() {
 
 void PushService::note_push(std::uint64_t user, std::optional<std::uint32_t> entry) {
   ++pushes_;
-  pushes_to_nobody_ += !entry && std::cmp_greater_equal(user, options_.users) ? 1 : 0;
+  if (!entry && std::cmp_greater_equal(user, options_.users.count)) {
+    ++pushes_to_nobody_;
+  } else if (!entry && options_.users.is_default && homes_ && !homes_->home_of(user)) {
+    ++pushes_to_assumed_;
+  }
   if (lacks_connection(user, entry)) [[unlikely]] {
     note_undelivered();
+  }
+}
+
+/// A scenario that states its users has chosen how many of them are offline. If none is connected
+/// at the start, the number of users does not decide who is online.
+void PushService::note_missing_recipients(Notices& notices) const {
+  constexpr double kStrayShare = 0.05;
+  constexpr double kNearlyAll = 0.8;  // the defaults of users and connected give 90%
+  const auto share_of = [this](std::int64_t count) {
+    return static_cast<double>(count) / std::max(static_cast<double>(pushes_), 1.0);
+  };
+  const double missing = share_of(pushes_to_nobody_ + pushes_to_assumed_);
+  if (pushes_to_assumed_ > pushes_to_nobody_ && missing > kNearlyAll && options_.connected > 0) {
+    notices.add(NoticeCode::kMissingRecipients,
+                name(),
+                worded("{missing_percent:.0f}% of the pushes find nobody, because {service} has "
+                       "{users} users by default, and {connected} of them are connected; write "
+                       "{service}.users, and give the senders the same users",
+                       {{"missing_percent", 100 * missing},
+                        {"service", name()},
+                        {"users", options_.users.count},
+                        {"connected", options_.connected}}));
+  } else if (const double beyond = share_of(pushes_to_nobody_); beyond > kStrayShare) {
+    notices.add(NoticeCode::kMissingRecipients,
+                name(),
+                worded("{missing_percent:.0f}% of the pushes are for users beyond the {users} of "
+                       "{service}.users, and reach no device; give the senders the same users",
+                       {{"missing_percent", 100 * beyond},
+                        {"users", options_.users.count},
+                        {"service", name()}}));
   }
 }
 

@@ -8,9 +8,18 @@ namespace napkin::components {
 
 namespace {
 
+Value<PushService::Users> push_users_value() {
+  const Value<std::int64_t> plain = values::count<std::int64_t>();
+  return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
+            const std::optional<std::int64_t> count = plain.read(node, info, context);
+            const bool is_default = node.mark().origin() == Origin::kDefault;
+            return count ? std::optional(PushService::Users{*count, is_default}) : std::nullopt;
+          }};
+}
+
 void declare_push_users(Declaration<PushService::Options>& keys) {
   using Options = PushService::Options;
-  keys.count("users", &Options::users)
+  keys.key("users", &Options::users, push_users_value())
       .scales_as(Scaling::kAmount)
       .at_least(1)
       .at_most(4000000000)
@@ -154,7 +163,7 @@ void declare(Declaration<PushService::Options>& keys) {
                         "remove it");
       }
     }
-    if (options.connected > options.users) {
+    if (options.connected > options.users.count) {
       places.error("connected", "connected is more than users");
     }
   });

@@ -56,7 +56,7 @@ ConnectionMap PushService::make_connections(std::uint64_t connected) const {
   return idle_limit_ ? ConnectionMap(connected,
                                      {.idle_limit_ticks =
                                           static_cast<ConnectionMap::Tick>(*idle_limit_ / kTick)})
-                     : ConnectionMap(static_cast<std::uint64_t>(options_.users), connected);
+                     : ConnectionMap(static_cast<std::uint64_t>(options_.users.count), connected);
 }
 
 ConnectionMap::Tick PushService::tick() const {

@@ -38,7 +38,7 @@ void PushService::find_peers() {
     peers_.push_back(static_cast<PushService*>(target));
   }
   has_strangers_ = std::ranges::any_of(peers_, [this](const PushService* peer) {
-    return peer->users_ != users_ || peer->options_.users != options_.users ||
+    return peer->users_ != users_ || peer->options_.users.count != options_.users.count ||
            peer->options_.connected != options_.connected;
   });
   std::erase_if(names_, [this](const Name& name) {
@@ -60,7 +60,7 @@ void PushService::find_peers() {
 
 /// Users without a copy of the name always connect to the first service.
 void PushService::find_ways() {
-  UserHomes::Start start{.users = static_cast<std::uint64_t>(options_.users),
+  UserHomes::Start start{.users = static_cast<std::uint64_t>(options_.users.count),
                          .connected = static_cast<std::uint64_t>(options_.connected),
                          .population = users_.front()->population()};
   for (Component* const users : users_) {
@@ -122,17 +122,7 @@ void PushService::learn(std::uint64_t user, std::size_t from, bool is_there) {
 }
 
 void PushService::report_notices(Notices& notices) const {
-  constexpr double kStrayShare = 0.05;
-  if (const double share =
-          static_cast<double>(pushes_to_nobody_) / std::max(static_cast<double>(pushes_), 1.0);
-      share > kStrayShare) {
-    notices.add(
-        NoticeCode::kMissingRecipients,
-        name(),
-        worded("{missing_percent:.0f}% of the pushes are for users beyond the {users} of "
-               "{service}.users, and reach no device; give the senders the same users",
-               {{"missing_percent", 100 * share}, {"users", options_.users}, {"service", name()}}));
-  }
+  note_missing_recipients(notices);
   note_quiet_connections(notices);
   if (has_strangers_) {
     notices.add(NoticeCode::kUnreachable,

@@ -46,7 +46,8 @@ LifeKeys life_of(const PushService::Options& options) {
 Profile PushService::profile(const Options& options) {
   constexpr double kConnectionBytes = 48;
   const auto connected = static_cast<double>(options.connected);
-  const double online = connected / static_cast<double>(std::max<std::int64_t>(options.users, 1));
+  const double online =
+      connected / static_cast<double>(std::max<std::int64_t>(options.users.count, 1));
   Profile profile = options.host.profile("replicas", options.replicas);
   profile.instances = "replicas";
   profile.operations = {

@@ -44,9 +44,15 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
 
   enum class WhenFull : std::uint8_t { kClose, kDrop, kBlock };
 
+  /// The key `users`.
+  struct Users {
+    std::int64_t count = 0;
+    bool is_default = false;  ///< the scenario does not state it
+  };
+
   struct Options {
     std::int64_t replicas = 1;
-    std::int64_t users = 0;
+    Users users;
     std::int64_t connected = 0;
     std::int64_t connection_bytes = 0;
     CallReference deliver;
@@ -141,6 +147,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   [[nodiscard]] bool lacks_connection(std::uint64_t user, std::optional<std::uint32_t> entry) const;
   void note_push(std::uint64_t user, std::optional<std::uint32_t> entry);
   void note_undelivered();
+  void note_missing_recipients(Notices& notices) const;
   void count_lost(Region& here, const FailedRequest& message) const;
 
   /// An entry has left the connection map.
@@ -201,7 +208,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   /// The users that have lost their entry in the map, and will connect again. Never iterated.
   std::unordered_set<std::uint64_t> returning_;
   std::int64_t pushes_ = 0;
-  std::int64_t pushes_to_nobody_ = 0;  // beyond `users`
+  std::int64_t pushes_to_nobody_ = 0;   // beyond `users`
+  std::int64_t pushes_to_assumed_ = 0;  // to offline users, if `users` has its default
 
   std::vector<Component*> users_;  // by place
   std::vector<Devices> devices_;   // likewise

@@ -99,7 +99,8 @@ machines: {box: {type: m7g.large, count: "{servers}"}}
 params: {servers: 1}
 components:
   phones: {kind: clients, arrivals: {poisson: 100/s}, calls: sockets.push}
-  sockets: {kind: push_service, machine: box, replicas: "{servers}", connection_bytes: 300kB, deliver: phones.deliver}
+  sockets: {kind: push_service, machine: box, replicas: "{servers}", users: 1M, connection_bytes: 300kB,
+            deliver: phones.deliver}
 run: {duration: 10s}
 expect: [p99(push) < 50ms]
 """

@@ -68,6 +68,41 @@ TEST(PushService, AnswersNotFoundForUsersWhoAreNot) {
   EXPECT_EQ(wasted, static_cast<double>(notified));
 }
 
+/// The doubt about 2,000 pushes to users that are drawn from `senders`; nothing without one.
+std::optional<Notice> doubt_about_recipients(const std::string& keys,
+                                             const std::string& senders = "1M") {
+  const Outcome outcome = run(R"(
+components:
+  phones: {kind: clients, arrivals: {constant: 200/s}, calls: sockets.push, users: )" +
+                              senders + R"(}
+  sockets: {kind: push_service, deliver: phones.deliver, )" +
+                              keys + R"(}
+run: {duration: 10s}
+)");
+  const Notice* const doubt = outcome.result.notices.find(NoticeCode::kMissingRecipients);
+  return doubt == nullptr ? std::nullopt : std::optional(*doubt);
+}
+
+TEST(PushService, DoubtsARunWhosePushesFindNobodyBecauseOfTheDefaultUsers) {
+  // 10k of 1M users are connected. The share of 99% has a sigma of 0.22%, so 0.5% is 2.2 sigma.
+  EXPECT_EQ(
+      doubt_about_recipients("connected: 10k").value_or(Notice()).text,
+      "99% of the pushes find nobody, because sockets has 1000000 users by default, and "
+      "10000 of them are connected; write sockets.users, and give the senders the same users");
+  EXPECT_TRUE(doubt_about_recipients("connected: 10k", "10k"));
+  EXPECT_TRUE(doubt_about_recipients("replicas: 2"));  // 100k are connected by default
+}
+
+TEST(PushService, OfflineUsersAreNoDoubtIfTheScenarioStatesItsUsers) {
+  EXPECT_FALSE(doubt_about_recipients("users: 1M, connected: 10k"));
+  EXPECT_FALSE(doubt_about_recipients("users: 10k, connected: 10k", "10k"));
+}
+
+TEST(PushService, TheDefaultUsersAreNoDoubtIfTheyDoNotHideNearlyAllRecipients) {
+  EXPECT_FALSE(doubt_about_recipients("connected: 500k"));
+  EXPECT_FALSE(doubt_about_recipients("connected: 0"));
+}
+
 TEST(PushService, UsersOfADeadServerConnectToTheOthers) {
   const Outcome outcome = push("1000",
                                "[{at: 5s, kill: \"push[1]\", for: 14s}]",
