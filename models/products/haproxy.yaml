@@ -140,8 +140,9 @@ settings:
   - {name: global.maxconn, key: requests, means: {"0": keep}, at_most: "1000000", example: 4096}
   - {name: timeout queue, key: queue_timeout, unit: ms, means: {"0": keep}, example: 2s}
   - {name: timeout server, key: timeout, unit: ms, means: {"0": 1d}, example: 30s}
-  - {name: timeout tunnel, key: quiet_timeout, unit: ms, means: {"0": keep}, example: 1h}
-  - {name: timeout client, key: quiet_timeout, unless: timeout tunnel, unit: ms, means: {"0": keep},
+  - {name: timeout tunnel, key: quiet_timeout, unit: ms, example: 1h,
+     means: &quiet {"0": keep, "-*": ignore, "#": value, "*": ignore}}
+  - {name: timeout client, key: quiet_timeout, unless: timeout tunnel, unit: ms, means: *quiet,
      at_most: server, names: {server: [timeout server, 50s]}, example: 30s}
   - {name: timeout client, when: timeout tunnel, means: {"*": keep}, example: 30s}
   - {name: timeout check, key: check.timeout, unit: ms, means: {"0": keep}, example: 500}

@@ -149,7 +149,7 @@ settings:
   - {name: worker_connections, key: requests, unless: worker_processes, example: 1024,
      means: {"0": ignore, "-*": ignore, "0.*": ignore, "*b": ignore, "#": "{4 * value / 2}", "*": ignore},
      at_most: "1000000"}
-  - {name: worker_connections, means: {"#": keep}, example: 1024}
+  - {name: worker_connections, means: {"0": ignore, "-*": ignore, "#": keep}, example: 1024}
   - {name: worker_processes, key: requests, at_most: "1000000", example: 2,
      means: {auto: "{(cores * each + 1) / 2}", "0": ignore, "-*": ignore, "0.*": ignore,
              "#": "{(value * each + 1) / 2}", "*": ignore},

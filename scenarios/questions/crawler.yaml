@@ -156,6 +156,8 @@ start: crawler/start.yaml
 reference: crawler/real.yaml
 
 edition_2:
+  rounds:
+    away: {}
   checks:
     no_pause:
       of: [too_early(sites)]

@@ -103,6 +103,7 @@ edition_2:
     star: {arrivals: {constant: "{1/s * hot}"}}
     graph: {users: "{users}", followers: "{followers}", celebrity: 500}
   rounds:
+    away: {}
     peak:
       teaches: [graph.followers]
       hints:

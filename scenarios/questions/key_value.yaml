@@ -74,6 +74,7 @@ edition_2:
   components:
     latest_value: {stale_for: "{stale}"}
   rounds:
+    away: {}
     answers:
       params: {retry: {retries: 0}}                 # a late first attempt could overwrite a newer value
       hints:

@@ -147,6 +147,7 @@ reference: millions/real.yaml
 
 edition_2:
   rounds:
+    away: {}
     three_million: {teaches: [balancer, store]}
     hot_key: {teaches: [cache]}
   checks:

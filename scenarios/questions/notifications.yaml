@@ -124,6 +124,7 @@ edition_2:
     limit_kept: {kind: checker, promise: rate, limit: 50, writes: [broken_shop.flood]}
     all_shown: {writes: [shops.notify, campaign.notify, broken_shop.flood]}
   rounds:
+    away: {}
     hot_key:
       about: One user gets 30 alarms a second.
       times: null                                   # this is the real rate of that user

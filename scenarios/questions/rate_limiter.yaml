@@ -87,6 +87,7 @@ edition_2:
   components:
     attacker: {arrivals: {poisson: "{160/s * hot}"}}
   rounds:
+    away: {}
     growth: {run: &flooded {warm_up: 2s}}           # the floods have begun
     peak:
       run: *flooded

@@ -100,6 +100,7 @@ edition_2:
       retry: "{retry}"
     links_open: {names_below: 1000T, writes: [authors.create, twins.create]}
   rounds:
+    away: {}
     answers: {params: {twins: 1}}
     peak:
       hints: &load

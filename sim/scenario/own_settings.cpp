@@ -186,8 +186,8 @@ class SettingTranslator {
       const Node value =
           entry == written_.end()
               ? written_key(name.text())
-              : with_own_unit(*find_in(owner.settings, name.text(), &OwnSetting::name),
-                              entry->second.value);
+              : value_for_others(*find_in(owner.settings, name.text(), &OwnSetting::name),
+                                 entry->second.value);
       if (value || &name == &candidates.items().back()) {
         const Parsed<Quantity> read = parse_any_quantity((value ? value : name).text());
         return static_cast<const std::optional<Quantity>&>(read);

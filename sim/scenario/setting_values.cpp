@@ -81,14 +81,31 @@ bool fits_pattern(std::string_view pattern, std::string_view word) {
   return false;
 }
 
+/// True if the written value reaches the key, directly or through a formula.
+bool passes_value_on(const Node& meant) {
+  return meant.text() == "value" || meant.text().starts_with('{');
+}
+
+/// A setting for a time or for a count has no use for another quantity.
+bool fits_kind(const OwnSetting& setting, QuantityKind kind) {
+  if (!setting.unit.empty()) {
+    return kind == QuantityKind::kDuration ||
+           !parse_quantity("1" + setting.unit, QuantityKind::kDuration);
+  }
+  const bool is_count = !setting.example.empty() &&
+                        setting.example.find_first_not_of("0123456789") == std::string::npos;
+  return !is_count || kind == QuantityKind::kNumber || kind == QuantityKind::kCount;
+}
+
 /// The first entry of `means` that fits; absent if none does.
 Node meaning_of(const OwnSetting& setting, const Node& value) {
-  const bool is_quantity =
-      static_cast<bool>(parse_any_quantity(with_own_unit(setting, value).text()));
+  const Parsed<Quantity> amount = parse_any_quantity(with_own_unit(setting, value).text());
   const std::string word =
       value.is_map() || value.is_list() ? lower_case(yaml_text(value)) : plain_word(value.text());
   for (const NodeEntry& entry : setting.means.entries()) {
-    if (entry.key == "#" ? is_quantity : fits_pattern(plain_word(entry.key), word)) {
+    if (entry.key == "#"
+            ? amount && (!passes_value_on(entry.value) || fits_kind(setting, amount->kind))
+            : fits_pattern(plain_word(entry.key), word)) {
       return entry.value;
     }
   }
@@ -192,6 +209,14 @@ Node with_own_unit(const OwnSetting& setting, const Node& value) {
                             : setting.unit == "B" ? respelled(text, kSizeSpellings)
                                                   : "";
   return other.empty() ? value : Node::scalar(other, value.mark());
+}
+
+Node value_for_others(const OwnSetting& setting, const Node& value) {
+  const Node meant = meaning_of(setting, value);
+  if (meant.text() == "keep" || meant.text() == "ignore") {
+    return {};
+  }
+  return meant && !passes_value_on(meant) ? meant : with_own_unit(setting, value);
 }
 
 /// The lists of several words are united. Of other meanings, the first one counts.

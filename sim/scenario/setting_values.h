@@ -18,6 +18,10 @@ struct SettingValue {
 /// A number gets the unit of the setting, and "2 seconds" or "1m30s" get napkin's units.
 [[nodiscard]] Node with_own_unit(const OwnSetting& setting, const Node& value);
 
+/// The value as the formulas of other settings see it: a word of `means`, such as 0 for "no limit",
+/// counts as its meaning. Absent if the value is kept or ignored.
+[[nodiscard]] Node value_for_others(const OwnSetting& setting, const Node& value);
+
 /// `names` gives the other quantities in the formulas of the setting.
 [[nodiscard]] SettingValue translated_value(const OwnSetting& setting,
                                             const Node& value,

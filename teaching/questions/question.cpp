@@ -161,23 +161,23 @@ Question read_rounds(const Node& root, Diagnostics& diagnostics) {
   return question;
 }
 
-/// An entry for the derived round changes it. One with a title is a whole round, and replaces it.
+/// An entry with the name of the derived round asks for that round, and changes its keys. An entry
+/// with a title is a whole round of the question itself.
 Question read_with_outage(const Node& root, Diagnostics& diagnostics) {
   const Node all = root.at("rounds");
   const Node own = all.at(kOutageRound);
-  if (!all.is_map() || own.at("title")) {
+  if (!own.is_map() || own.at("title")) {
     return read_rounds(root, diagnostics);
   }
   const std::size_t mistakes_before = diagnostics.count();
   const Node others = without(all, {std::string(kOutageRound)});
   Question question = read_rounds(with_value(root, "rounds", others), diagnostics);
-  const Node derived =
-      diagnostics.count() == mistakes_before ? derived_outage_round(question, others) : Node();
-  if (!derived || (derived.at("expect").items().empty() && !own)) {
+  if (diagnostics.count() != mistakes_before) {
     return question;
   }
-  const Node rounds = with_value(others, kOutageRound, own ? merge(derived, own) : derived);
-  return read_rounds(with_value(root, "rounds", rounds), diagnostics);
+  const Node round = merge(derived_outage_round(question, others), own);
+  return read_rounds(with_value(root, "rounds", with_value(others, kOutageRound, round)),
+                     diagnostics);
 }
 
 }  // namespace
@@ -218,7 +218,6 @@ Question read_question(const std::filesystem::path& file, Diagnostics& diagnosti
   Node root = load_file(file, diagnostics, Origin::kBase);
   // The edition of a base would undo the changes of a file that extends it.
   const Node own = root.at("edition_2");
-  const bool has_outage = edition > 1 && !own.at("rounds").at(kOutageRound).is_null();
   root = root.is_map() && !has_mistakes() ? with_bases(root, diagnostics) : root;
   if (!has_mistakes() && !is_question(root)) {
     diagnostics.error(root ? root.mark() : Mark{},
@@ -237,7 +236,7 @@ Question read_question(const std::filesystem::path& file, Diagnostics& diagnosti
                    {"edition_2"});
   }
   Question question =
-      has_outage ? read_with_outage(root, diagnostics) : read_rounds(root, diagnostics);
+      edition > 1 ? read_with_outage(root, diagnostics) : read_rounds(root, diagnostics);
   question.file = file;
   question.edition = edition;
   question.has_own_second_edition = own.is_map();

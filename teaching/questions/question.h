@@ -133,7 +133,7 @@ inline constexpr int kLatestEdition = 2;
 struct Question {
   std::filesystem::path file;
   int edition = 1;
-  bool has_own_second_edition = false;  ///< otherwise edition 2 only adds the derived round
+  bool has_own_second_edition = false;  ///< otherwise both editions have the same rounds
   std::int64_t version = 1;
   std::string name;
   std::string about;

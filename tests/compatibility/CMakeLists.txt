@@ -16,6 +16,7 @@ if(TARGET napkin)
   napkin_add_compatibility_test(ScenariosHaveTheirOldNames releases.py Scenarios $<TARGET_FILE:napkin>)
   napkin_add_compatibility_test(DocumentsKeepTheirMeaning documents.py Documents $<TARGET_FILE:napkin>)
   napkin_add_compatibility_test(OldInputsOpen documents.py Inputs $<TARGET_FILE:napkin>)
+  napkin_add_compatibility_test(OldInputsKeepTheirMeaning kept_meanings.py Meanings $<TARGET_FILE:napkin>)
   napkin_add_compatibility_test(OldOptionsOfTrustWork releases.py Trust $<TARGET_FILE:napkin>)
   napkin_set_tier(gate Compatibility.DocumentsKeepTheirMeaning Compatibility.OldOptionsOfTrustWork)
   napkin_add_test_with(node Compatibility.PageOpensOldWorkAndLinks

@@ -32,7 +32,8 @@ StepRunner::StepRunner(Host& host,
         std::make_unique<Caller>(host_,
                                  directory.resolve(*step->call),
                                  step->policy,
-                                 RandomStream(host.region().seed(), host.name(), purpose)));
+                                 RandomStream(host.region().seed(), host.name(), purpose),
+                                 program_.countings.at(step)));
     if (step->all_shards) {
       dynamic_cast<ShardedCallee&>(*callers_.back()->target().component).share_map_with(host_);
     }

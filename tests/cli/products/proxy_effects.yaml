@@ -99,6 +99,7 @@ quiet_sockets:  # Without heartbeats, a limit of 5 s closes all ten connections,
   rows:
     - [haproxy, {timeout tunnel: 5s}, 0]
     - [haproxy, {timeout client: 5s}, 0]
+    - [haproxy, {timeout client: 5s, timeout server: 0}, 0]
     - [haproxy, {timeout client: 5s, timeout tunnel: 1d}, 10]
     - [envoy, {stream_idle_timeout: 5s}, 0]
     - [envoy, {stream_idle_timeout: 0s}, 10]

@@ -124,5 +124,18 @@ class FormerlyIgnored(unittest.TestCase):
                                    ("s3", "s3", {"max_attempts": "1kB"}),
                                    ("ioredis", "redis", {"socketTimeout": "1k"})]), [])
 
+    def test_an_odd_value_loads(self):
+        settings = (("haproxy", "timeout client"), ("haproxy", "timeout tunnel"), ("nginx", "max_conns"),
+                    ("redis_cluster", "min-replicas-to-write"), ("redis_sentinel", "min-replicas-to-write"))
+        self.assertEqual(refusals([(name, name, {setting: value}) for name, setting in settings
+                                   for value in ("-1", "1ms", "1GB", "50%", "off")]), [])
+
+    def test_a_formula_reads_another_setting_by_its_meaning(self):
+        for name, settings, key, value in (
+                ("haproxy", {"timeout client": "90s", "timeout server": "0"}, "quiet_timeout", "90s"),
+                ("nginx", {"worker_processes": "2", "worker_connections": "0"}, "requests", "512")):
+            it = load(output_of(scenario_of(name, name, settings), "explain"))["components"]["it"]
+            self.assertEqual(it[key], value)
+
 
 unittest.main()

@@ -180,16 +180,18 @@ class Outages(WithDesigns):
         (self.folder / "counter.yaml").write_text(COUNTER % step, encoding="utf-8")
         return {one["name"]: one["verdict"] for one in self.rounds("counter", *options)}
 
-    def test_a_question_of_a_teacher_has_the_round_in_edition_2(self):
+    def test_a_question_of_a_teacher_has_the_round_if_it_asks_for_it(self):
         without = {"day": "met", "budget": "met"}
-        self.assertEqual(self.names_of_rounds(LIKES, "{call: likes.add}"), without | {"away": "met"})
+        asks = LIKES + "edition_2: {rounds: {away: {}}}"
+        self.assertEqual(self.names_of_rounds(asks, "{call: likes.add}"), without | {"away": "met"})
         hasty = "{call: likes.add, retry: {retries: 500, backoff: immediate}}"
-        self.assertEqual(self.names_of_rounds(LIKES, hasty), without | {"away": "missed"})
+        self.assertEqual(self.names_of_rounds(asks, hasty), without | {"away": "missed"})
         careless = "{call: likes.add, on: {time_out: [{return: ok}]}}"
-        self.assertEqual(self.names_of_rounds(LIKES, careless), without | {"away": "missed"})
+        self.assertEqual(self.names_of_rounds(asks, careless), without | {"away": "missed"})
         self.assertIn("ends with time_out", self.lost("counter", "away")["hints"][0])
-        self.assertEqual(self.names_of_rounds(LIKES, careless, "--edition=1"), without)
-        self.assertEqual(self.names_of_rounds(LIKES + "edition_2: {rounds: {away: null}}", careless), without)
+        self.assertEqual(self.names_of_rounds(asks, careless, "--edition=1"), without)
+        for edition in "", "edition_2: {}", "edition_2: {rounds: {away: null}}":
+            self.assertEqual(self.names_of_rounds(LIKES + edition, careless), without, edition)
 
 
 def follow(hint, design):

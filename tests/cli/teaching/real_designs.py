@@ -72,6 +72,7 @@ def mistakes_of_hints(case, seed):
 def mistakes_of_reference(seed):
     verdict = judge("reference.yaml", "--seed", seed)
     assert verdict["edition"] == 2 and len(verdict["grades"]) == 4, verdict
+    assert "away" in [one["name"] for one in verdict["rounds"]], verdict
     assert 0.9 * verdict["par"] < verdict["cost"] <= verdict["par"] < verdict["budget"], verdict
     yield from (f"the reference, {one['name']}: {one['text']}" for one in verdict["rounds"] if one["verdict"] != "met")
 
