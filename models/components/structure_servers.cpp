@@ -218,7 +218,10 @@ Reading Servers::violations() const {
 
 Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const ServerKeys& keys) {
   Profile profile = ShardedStore::profile(keys.host, keys.shards, keys.replication, true);
-  describe_placement(keys.shard_by, profile);
+  describe_placement({.method = keys.shard_by}, profile);
+  if (plan.placement) {  // the structure divides its keys itself
+    profile.key_shares = nullptr;
+  }
   ReplicaPlanner planner{
       keys.shards, keys.replication, keys.host.bandwidth, keys.disk.options(), keys.work};
   for (const OperationInfo& operation : kind.operations()) {

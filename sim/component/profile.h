@@ -20,6 +20,8 @@
 namespace napkin {
 
 struct CacheProfile;
+struct KeyHolders;
+struct KeyShares;
 
 /// One step in the addresses of a component's hosts, behind the name of the component: the
 /// `shard[3]` of `rows.shard[3].node[1]`, or the `[2]` of `web[2]`.
@@ -294,6 +296,9 @@ struct Profile {
   /// It sends the requests of a key or a user to the same instance, its own or that of a callee.
   bool has_affinity = false;
   bool has_ring_tokens = false;  ///< they decide the shares of its shards, and no seed changes them
+  /// How these members divide the keys, see key_shares.h. The members are the instances of the
+  /// first `servers`. Empty if their shares are equal, or if only a run shows them.
+  std::function<std::shared_ptr<const KeyShares>(const KeyHolders&)> key_shares{};
   /// The share of the keys that move if its shards grow between these numbers; empty without
   /// shards.
   std::function<double(std::int64_t from, std::int64_t to)> moved_share{};

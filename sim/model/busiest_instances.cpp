@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 
 #include "sim/base/ranges.h"
 #include "sim/component/cache_profile.h"
+#include "sim/model/busiest_member.h"
 #include "sim/model/component_model.h"
 #include "sim/model/popularity.h"
 
@@ -101,8 +103,17 @@ double instances_in(const Traffic& traffic, const ForecastLoad& all, std::size_t
   return share * static_cast<double>(spread_evenly) + static_cast<double>(own);
 }
 
-/// A request uses the copies of its own region first, and those of the others evenly.
-std::vector<ResourceForecast> copies_by_region(const Traffic& traffic, const ForecastLoad& all) {
+/// The work of a region with its own copies of all keys, each second.
+struct WorkOfRegion {
+  RegionOfCopies place;
+  double requests = 0;
+  double seconds = 0;
+  double cores = 0;
+};
+
+/// A request uses the copies of its own region first, and those of the others evenly. Empty unless
+/// the scenario places the copies.
+std::vector<WorkOfRegion> copies_by_region(const Traffic& traffic, const ForecastLoad& all) {
   const auto& placed = all.part->plan.profile.copies_by_region;
   const std::vector<ScenarioPlan::Region>& regions = traffic.plan().regions;
   if (placed.empty() || all.part->spread.size() < 2 || all.in_order) {
@@ -116,7 +127,7 @@ std::vector<ResourceForecast> copies_by_region(const Traffic& traffic, const For
     }
     total += copies[region];
   }
-  std::vector<ResourceForecast> busier;
+  std::vector<WorkOfRegion> works;
   for (std::size_t region = 0; region < regions.size(); ++region) {
     double requests = 0;
     double seconds = 0;
@@ -132,14 +143,48 @@ std::vector<ResourceForecast> copies_by_region(const Traffic& traffic, const For
     };
     for_each_caller(traffic, *all.part, add);
     const double each = static_cast<double>(all.each) * all.servers->speed;
-    add_region(all,
-               regions[region].name,
-               requests,
-               seconds,
-               each * instances_in(traffic, all, region),
-               busier);
+    works.push_back({{region, static_cast<std::int64_t>(copies[region])},
+                     requests,
+                     seconds,
+                     each * instances_in(traffic, all, region)});
   }
-  return busier;
+  return works;
+}
+
+/// The member to which the placement of a store gives the most work, if it is clearly busier than
+/// the mean of its region.
+std::vector<ResourceForecast> busiest_by_placement(const Traffic& traffic,
+                                                   const KeyFlows& flows,
+                                                   const ForecastLoad& all,
+                                                   const std::vector<WorkOfRegion>& regions) {
+  Frequency load;
+  const auto consider = [&](double mean, const std::optional<RegionOfCopies>& only) {
+    const Frequency member = busiest_member(traffic, flows, all, only);
+    if (member.times > kClearlyBusier && mean * member.times > load.times) {
+      load = {mean * member.times, member.bound};
+    }
+  };
+  if (regions.empty()) {
+    consider(all.load, std::nullopt);
+  }
+  for (const WorkOfRegion& region : regions) {
+    if (region.seconds > 0 && region.cores > 0) {
+      consider(region.seconds / region.cores, region.place);
+    }
+  }
+  if (load.times <= kClearlyBusier * all.load) {
+    return {};
+  }
+  const double cores = static_cast<double>(all.in_order ? 1 : all.each) * all.servers->speed;
+  const double each = all.work_seconds_per_second / all.requests_per_second;
+  return {{all.in_order ? "the busiest log of " + all.part->name : "the busiest of " + all.name(),
+           load.times,
+           load.times * cores / each,
+           1e9 * each,
+           cores,
+           all.part,
+           all.in_order ? "log" : "cores",
+           all.bound | load.bound}};
 }
 
 /// The whole partitions that the instances of a component share; 0 if it has none.
@@ -177,7 +222,7 @@ double concentrated_share(const Traffic& traffic,
   return surplus / operation.requests;
 }
 
-/// The card of the cache server that has the object with the most bytes a second.
+/// The card of a cache server that has the most keys, and the object with the most bytes a second.
 std::vector<ResourceForecast> busiest_card(const Traffic& traffic,
                                            const KeyFlows& flows,
                                            const ForecastLoad& all) {
@@ -200,8 +245,8 @@ std::vector<ResourceForecast> busiest_card(const Traffic& traffic,
   }
   const auto instances = static_cast<double>(all.instances);
   const double mean = (1 - cache->fetch_share) * cache->object_bytes / instances;
-  const double bytes =
-      mean + hottest * (1 / std::min(cache->profile->copies, instances) - 1 / instances);
+  const double bytes = mean * largest_key_share(traffic, *all.part) +
+                       hottest * (1 / std::min(cache->profile->copies, instances) - 1 / instances);
   const double load = cache->reads * bytes * card->each / 1e9 / card->size;
   if (constexpr double kWorthALine = 0.01; bytes <= kClearlyBusier * mean || load < kWorthALine) {
     return {};
@@ -222,13 +267,25 @@ std::vector<ResourceForecast> busiest_card(const Traffic& traffic,
 std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
                                                const KeyFlows& flows,
                                                const ForecastLoad& all) {
-  std::vector<ResourceForecast> busier =
-      joined(replicas_by_region(traffic, all), copies_by_region(traffic, all));
+  std::vector<ResourceForecast> busier = replicas_by_region(traffic, all);
+  const std::vector<WorkOfRegion> regions = copies_by_region(traffic, all);
+  for (const WorkOfRegion& one : regions) {
+    const std::string& name = traffic.plan().regions[one.place.region].name;
+    add_region(all, name, one.requests, one.seconds, one.cores, busier);
+  }
   const auto instances = static_cast<double>(all.instances);
-  if (instances < 2 || all.in_order || all.requests_per_second >= Traffic::kEndless) {
+  if (instances < 2 || all.requests_per_second >= Traffic::kEndless) {
     return busier;
   }
-  busier = joined(std::move(busier), busiest_card(traffic, flows, all));
+  if (!all.in_order) {
+    busier = joined(std::move(busier), busiest_card(traffic, flows, all));
+  }
+  if (all.part->plan.profile.key_shares) {
+    return joined(std::move(busier), busiest_by_placement(traffic, flows, all, regions));
+  }
+  if (all.in_order) {
+    return busier;
+  }
   const auto group = static_cast<std::size_t>(all.servers - all.part->plan.profile.servers.data());
   double seconds = all.work_seconds_per_second / instances;
   for (const Traffic::Operation& operation : traffic.operations_of(*all.part)) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "models/algorithms/placement/range_placement.h"
+#include "models/common/servers/key_shares.h"
 #include "sim/component/inside.h"
 
 namespace napkin::components {
@@ -75,10 +76,22 @@ std::vector<std::uint32_t> KeyPlacement::sample() const {
   });
 }
 
-void describe_placement(const PolicyChoice& method, Profile& profile) {
+void describe_placement(const KeyPlacement::Options& options,
+                        Profile& profile,
+                        std::size_t copies) {
   using Moves = algorithms::PlacementTraits::Moves;
+  const PolicyChoice& method = options.method;
   const algorithms::PlacementTraits traits = policies::traits_of_placement(method);
   profile.has_ring_tokens = traits.has_tokens;
+  // A registered method need not have segments, so a small placement shows whether it has them.
+  const auto has_segments = [&method] {
+    return policies::make_placement(method, {.virtual_nodes = 1})->segments().has_value();
+  };
+  if (traits.has_tokens && has_segments()) {
+    profile.key_shares = [options, copies](const KeyHolders& holders) {
+      return key_shares(options, numbered(holders.members.size()), copies, shares_of_segments);
+    };
+  }
   profile.moved_share = [method, traits](std::int64_t from, std::int64_t to) {
     if (traits.moves != Moves::kUnknown) {
       const std::int64_t cycle = traits.moves == Moves::kByRemainder ? std::lcm(from, to) : to;

@@ -72,7 +72,10 @@ class KeyPlacement {
   std::uint64_t last_key_ = 0;
 };
 
-/// Adds what arithmetic needs to know of the key `shard_by`.
-void describe_placement(const PolicyChoice& method, Profile& profile);
+/// Adds what arithmetic needs to know of the key `shard_by`, for a store whose placement has no
+/// zones, and gives each key to `copies` members.
+void describe_placement(const KeyPlacement::Options& options,
+                        Profile& profile,
+                        std::size_t copies = 1);
 
 }  // namespace napkin::components

@@ -33,6 +33,11 @@ double written_reply_bytes(const CallReference& call, const Directory& directory
                    operation->calls.front().to, directory.seen_by(call.component), depth + 1);
 }
 
+KeyPlacement::Options placement_of(const CacheOptions& options) {
+  return {.method = options.shard_by,
+          .virtual_nodes = static_cast<std::uint32_t>(options.virtual_nodes)};
+}
+
 CacheProfile cache_profile_of(const CacheOptions& options) {
   CacheProfile cache = components::cache_profile_of(options.memory);
   cache.rules.merges_misses = options.lease.has_value();
@@ -53,7 +58,7 @@ Profile Cache::profile(const Options& options) {
   Profile profile = options.host.profile("replicas", options.replicas);
   profile.caller_pool = caller_pool_of(options.client);
   profile.instances = "replicas";
-  describe_placement(options.shard_by, profile);
+  describe_placement(placement_of(options), profile, static_cast<std::size_t>(options.copies));
   profile.caches = {std::make_shared<CacheProfile>(cache_profile_of(options))};
   const auto copies = static_cast<double>(options.copies);
   profile.operations = {{.name = "get", .works = {{options.get}}},
@@ -98,9 +103,7 @@ Cache::Cache(const ComponentContext& context, const Options& options)
       options_(options),
       get_(context.world.operations().id("get")),
       reads_(random("reads")),
-      map_{.placement = {{.method = options.shard_by,
-                          .virtual_nodes = static_cast<std::uint32_t>(options.virtual_nodes)},
-                         static_cast<std::size_t>(options.replicas)},
+      map_{.placement = {placement_of(options), static_cast<std::size_t>(options.replicas)},
            .copies = static_cast<std::size_t>(options.copies)} {
   for (std::int64_t index = 0; index < options_.replicas; ++index) {
     add_server();

@@ -7,6 +7,7 @@
 
 #include "models/common/calls/caller_pool.h"
 #include "models/common/engines/pool_turnover.h"
+#include "models/common/servers/key_shares.h"
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
@@ -55,6 +56,28 @@ CopiesRead copies_read(const KeyValueOptions& options) {
   return {static_cast<double>(needed) + further, is_exact && (!delay || delay->percentile > 0)};
 }
 
+/// Unlike other stores, it spreads the copies of a key over regions and zones, as in `RingBuilder`.
+/// So its shares may differ with any method.
+void describe_ring(const KeyValueOptions& options, Profile& profile) {
+  const KeyPlacement::Options placement{
+      .method = options.shard_by,
+      .virtual_nodes = static_cast<std::uint32_t>(options.virtual_nodes)};
+  describe_placement(placement, profile);
+  if (options.shard_by.script) {
+    return;
+  }
+  profile.key_shares = [placement, all = options.total_copies()](const KeyHolders& holders) {
+    const auto place_of = [](const KeyHolders::Member& member) {
+      return algorithms::Node{
+          .id = algorithms::NodeId{member.number}, .zone = member.region, .rack = member.zone};
+    };
+    return key_shares(placement,
+                      collected(holders.members, place_of),
+                      static_cast<std::size_t>(holders.copies > 0 ? holders.copies : all),
+                      HomesTable::shares_of);
+  };
+}
+
 }  // namespace
 
 Profile KeyValue::profile(const Options& options) {
@@ -62,7 +85,7 @@ Profile KeyValue::profile(const Options& options) {
   const auto copies = static_cast<double>(options.total_copies());
   const CopiesRead reads = copies_read(options);
   Profile profile = options.host.profile("nodes", options.nodes);
-  describe_placement(options.shard_by, profile);
+  describe_ring(options, profile);
   profile.caller_pool = caller_pool_of(options.client);
   profile.operations = {
       {.name = "get",

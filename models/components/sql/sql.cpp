@@ -61,12 +61,16 @@ std::vector<SqlOperation> operations_of(const SqlOptions& options) {
   return operations;
 }
 
+KeyPlacement::Options placement_of(const SqlOptions& options) {
+  return {.method = options.shard_by,
+          .virtual_nodes = static_cast<std::uint32_t>(options.virtual_nodes),
+          .keys = keys_of(options)};
+}
+
 ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions& options) {
   ShardedStore::Options store{
       .shards = options.shards,
-      .placement = {.method = options.shard_by,
-                    .virtual_nodes = static_cast<std::uint32_t>(options.virtual_nodes),
-                    .keys = keys_of(options)},
+      .placement = placement_of(options),
       .host = options.host,
       .disk = options.disk.options(),
       .rules = {.replication = options.replication,
@@ -117,7 +121,7 @@ Profile Sql::profile(const Options& options) {
       works_of_change(within_timeout(options.write, options), options.apply, options.replication);
   Profile profile = ShardedStore::profile(options.host, options.shards, options.replication);
   profile.shards = options.shards;
-  describe_placement(options.shard_by, profile);
+  describe_placement(placement_of(options), profile);
   if (options.max_connections) {
     profile.limits.push_back({.name = "connections",
                               .size = static_cast<double>(*options.max_connections),

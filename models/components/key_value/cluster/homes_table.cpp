@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "models/algorithms/hash/mix.h"
+#include "models/common/servers/key_shares.h"
 
 namespace napkin::components {
 
@@ -38,6 +39,23 @@ HomesTable HomesTable::joined(std::span<const HomesTable> tables) {
   }
   all.index_buckets();
   return all;
+}
+
+KeyShares HomesTable::shares_of(const KeyPlacement& placement, std::size_t copies) {
+  constexpr double kHashes = 0x1p64;
+  const HomesTable table(placement.by_hash(), copies);
+  const std::vector<std::uint64_t>& firsts = table.firsts_;
+  ShareTally tally(placement.by_hash(), copies);
+  for (std::size_t segment = 0; segment < firsts.size(); ++segment) {
+    const double end =
+        segment + 1 == firsts.size() ? kHashes : static_cast<double>(firsts[segment + 1]);
+    tally.add(std::span(table.homes_).subspan(segment * copies, copies),
+              (end - static_cast<double>(firsts[segment])) / kHashes);
+  }
+  for (std::uint64_t key = 0; key < KeyShares::kListedKeys; ++key) {
+    tally.list(table.homes(algorithms::mix64(key)));
+  }
+  return tally.result();
 }
 
 void HomesTable::index_buckets() {

@@ -5,8 +5,11 @@
 #include <vector>   // vector
 
 #include "models/algorithms/placement/placement.h"
+#include "sim/component/key_shares.h"
 
 namespace napkin::components {
+
+class KeyPlacement;
 
 /// The N owners of every key, as a table instead of a walk on the ring. All keys of one segment of
 /// the ring have the same owners, so there are only as many lists as segments. For a placement
@@ -20,6 +23,9 @@ class HomesTable {
 
   /// The owners of a key in all tables, those of the first table first. Requires: at least one.
   [[nodiscard]] static HomesTable joined(std::span<const HomesTable> tables);
+
+  /// The shares of the nodes in the table of a placement. Requires: no more copies than nodes.
+  [[nodiscard]] static KeyShares shares_of(const KeyPlacement& placement, std::size_t copies);
 
   /// The owners of a key with this hash, the first one first. Valid as long as the table.
   [[nodiscard]] std::span<const algorithms::NodeId> homes(std::uint64_t hash) const;
