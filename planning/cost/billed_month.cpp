@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
 #include "planning/changing_load.h"
 #include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/forecast.h"
 
 namespace napkin::planning {
 
@@ -35,6 +38,16 @@ double mean_instances(const RunResult& result,
     since = until;
   }
   return (sum + size * to_seconds(result.duration - since)) / to_seconds(result.measured());
+}
+
+/// True if the fleet cannot stay below `from`. A controller with a target applies this limit at
+/// each decision. A script or a condition applies it only with a change, which a run must show.
+bool enforces_least_size(const Control& control, const std::string& name, const RunResult* run) {
+  const auto resizes_it = [&name](const ComponentDecision& decision) {
+    return decision.type == DecisionType::kScaled && decision.component == name;
+  };
+  return control.keep || ((control.script || control.add) && run != nullptr &&
+                          std::ranges::any_of(run->decisions, resizes_it));
 }
 
 /// The number of instances that the work of the run kept busy.
@@ -101,22 +114,32 @@ double MonthlyLoad::factor_of(const std::string& part) const {
              : factor_;
 }
 
-double MonthlyLoad::settled_mean(const ScenarioPlan::Part& part, const Control& control) const {
+PaidFleet MonthlyLoad::steady_fleet(const ScenarioPlan::Part& part,
+                                    const Control& control,
+                                    double written) const {
   constexpr double kSteps = 48;
   constexpr double kNoise = 1.1;
-  const double forecast = factor_ * busy_instances(traffic_, part);
+  const std::vector<ForecastLoad> loads = forecast_loads(traffic_);
+  const ForecastLoad* const load = find_in(loads, &part, &ForecastLoad::part);
+  const double forecast = load == nullptr ? 0 : factor_ * load->busy_instances();
   const double measured =
       run_ == nullptr ? 0 : factor_of(part.name) * measured_work(*run_, part.name);
   const double mean = measured > kNoise * forecast ? measured : forecast;
+  // A run also shows the work that arithmetic does not know.
+  const Leeway bound = run_ == nullptr && load != nullptr ? load->work_bound : Leeway{};
   const ScenarioPlan::Part* const leading = forecast > 0 ? &part : nullptr;
   const double usual = requests_of(traffic_, leading);
   double sum = 0;
+  double settled_sum = 0;
   for (int step = 0; step < kSteps; ++step) {
     const double now =
         requests_of(traffic_of_month(plan_, step / kSteps, (step + 1) / kSteps), leading);
-    sum += settled_size(control, usual > 0 ? mean * now / usual : mean).value_or(0);
+    const double busy = usual > 0 ? mean * now / usual : mean;
+    sum += steady_size(control, {busy, bound}, written).times;
+    settled_sum += std::max(settled_size(control, busy).value_or(0), 1.0);
   }
-  return sum / kSteps;
+  const bool has_work = run_ != nullptr || requests_of(traffic_, &part) > 0;
+  return {sum / kSteps, settled_sum / kSteps, has_work && sum == settled_sum};
 }
 
 PaidFleet MonthlyLoad::fleet_of(const std::string& part, double written) const {
@@ -124,15 +147,17 @@ PaidFleet MonthlyLoad::fleet_of(const std::string& part, double written) const {
   if (control == nullptr) {
     return {written, written};
   }
-  const ScenarioPlan::Part& own = *plan_.find_part(part);
-  const bool settles = settled_size(*control, 0).has_value();
-  if (settles && !has_quick_changes(plan_)) {
-    const double mean = settled_mean(own, *control);
-    return {mean, mean, run_ != nullptr || requests_of(traffic_, &own) > 0};
+  const bool is_enforced = enforces_least_size(*control, part, run_);
+  const double least = is_enforced ? control->from : std::min(written, control->from);
+  if (is_enforced && least == control->to) {
+    return {least, least};
   }
-  const double least = std::min(written, control->from);
+  const ScenarioPlan::Part& own = *plan_.find_part(part);
+  if (settled_size(*control, 0) && !has_quick_changes(plan_)) {
+    return steady_fleet(own, *control, written);
+  }
   if (!of_run_ || run_->measured() <= Duration{0}) {
-    return {settles ? settled_mean(own, *control) : written, least, false};
+    return {steady_fleet(own, *control, written).instances, least, false};
   }
   const auto first =
       static_cast<double>(of_run_->plan().find_part(part)->plan.profile.servers.front().instances);

@@ -47,7 +47,11 @@ class MonthlyLoad {
   [[nodiscard]] PaidFleet fleet_of(const std::string& part, double written) const;
 
  private:
-  [[nodiscard]] double settled_mean(const ScenarioPlan::Part& part, const Control& control) const;
+  /// The mean of `steady_size` over the cycle of the load. Its `least` and `is_known` are valid
+  /// only for a controller that has a `settled_size`.
+  [[nodiscard]] PaidFleet steady_fleet(const ScenarioPlan::Part& part,
+                                       const Control& control,
+                                       double written) const;
 
   const ScenarioPlan& plan_;
   const RunResult* run_;

@@ -31,31 +31,31 @@ std::optional<double> settled_size(const Control& control, double busy_instances
   return std::clamp(std::ceil(busy_instances / *control.keep - 0.01), control.from, control.to);
 }
 
+Frequency steady_size(const Control& control, Frequency busy, double written) {
+  if (control.script) {  // it may choose any size between its limits
+    const double first = std::max(std::clamp(written, control.from, control.to), 1.0);
+    return {first, {first < control.to, control.from < first}};
+  }
+  const std::optional<double> settled = settled_size(control, busy.times);
+  const bool is_known = settled && !busy.bound.may_be_more;
+  const double needed = settled.value_or(std::ceil(busy.times / kBusyMost));
+  const double size = std::max(
+      std::clamp(is_known ? needed : std::max(needed, written), control.from, control.to), 1.0);
+  return {size, {!is_known && size < control.to, std::max(needed, control.from) < size}};
+}
+
 std::map<const ScenarioPlan::Part*, Frequency> settled_fleets(const Traffic& traffic) {
   std::map<const ScenarioPlan::Part*, Frequency> fleets;
   if (traffic.plan().controls.empty()) {
     return fleets;
   }
   for (const ForecastLoad& load : forecast_loads(traffic)) {
-    const Control* const control = autoscaler_of(traffic.plan(), load.part->name);
-    if (control == nullptr) {
-      continue;
+    if (const Control* const control = autoscaler_of(traffic.plan(), load.part->name)) {
+      fleets.emplace(load.part,
+                     steady_size(*control,
+                                 {load.busy_instances(), load.work_bound},
+                                 static_cast<double>(load.servers->instances)));
     }
-    const double busy = load.busy_instances();
-    const std::optional<double> settled = settled_size(*control, busy);
-    const bool is_known = settled && !load.work_bound.may_be_more;
-    const double needed = settled.value_or(std::ceil(busy / kBusyMost));
-    const auto written = static_cast<double>(load.servers->instances);
-    if (control->script) {  // it may choose any size between its limits
-      const double first = std::max(std::clamp(written, control->from, control->to), 1.0);
-      fleets.emplace(load.part, Frequency{first, {first < control->to, control->from < first}});
-      continue;
-    }
-    const double size = std::max(
-        std::clamp(is_known ? needed : std::max(needed, written), control->from, control->to), 1.0);
-    fleets.emplace(
-        load.part,
-        Frequency{size, {!is_known && size < control->to, std::max(needed, control->from) < size}});
   }
   return fleets;
 }

@@ -19,8 +19,12 @@ namespace napkin {
 /// The size at which an autoscaler comes to rest, if it keeps the utilisation of its own fleet.
 [[nodiscard]] std::optional<double> settled_size(const Control& control, double busy_instances);
 
-/// The size of each fleet that a controller resizes. If only a run shows the size, it is the
-/// written one, or the smallest one that can do the work.
+/// The size of a fleet under any controller, if its work keeps `busy` instances busy. If only a run
+/// shows the size, it is the `written` one, or the smallest one that can do the work. It is always
+/// within the limits of the controller.
+[[nodiscard]] Frequency steady_size(const Control& control, Frequency busy, double written);
+
+/// The `steady_size` of each fleet that a controller resizes.
 [[nodiscard]] std::map<const ScenarioPlan::Part*, Frequency> settled_fleets(const Traffic& traffic);
 
 /// True if a controller replaces the value at this path, so that it holds only at the start, or if

@@ -2,10 +2,14 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 
 #include <gtest/gtest.h>
 
 #include "planning/cost/fleet_cost.h"
+#include "sim/base/ranges.h"
+#include "sim/model/traffic.h"
+#include "sim/run/simulation.h"
 #include "sim/scenario/product.h"
 
 namespace napkin::planning {
@@ -85,6 +89,62 @@ components:
                   added * (0.02 + 2 * 0.023 / 2),
               0.01);
   EXPECT_EQ(bill.machine_dollars, 0);
+}
+
+/// One written worker, and jobs that keep 3.5 workers busy.
+CompiledScenario workers_under(const std::string& controller) {
+  const auto source = std::make_shared<Source>(Source{.name = "bill.yaml",
+                                                      .text = R"(
+napkin: 1
+name: bill
+run: {duration: 20s}
+components:
+  users: {kind: clients, arrivals: {constant: 35/s}, calls: jobs.publish}
+  jobs: {kind: queue, like: sqs, consumers: [{call: worker.handle, workers: 20}]}
+  worker: {kind: service, cores: 1, on: {handle: [{work: 100ms}]}}
+  scaler: {kind: controller, change: worker.replicas, every: 1s, takes: 0s, )" +
+                                                              controller + "}"});
+  return compile_scenario({.source = source});
+}
+
+double paid_workers(const CompiledScenario& scenario, const Bill& bill) {
+  return bill.machine_dollars / fleet_cost(scenario.plan).dollars_per_month();
+}
+
+TEST(Bill, HasTheSizeOfTheSteadyStateUnderEachSortOfController) {
+  const std::pair<const char*, double> cases[] = {
+      {"watch: utilisation(worker), keep: 50%, to: 20", 7},
+      {"watch: length(jobs), keep: 1, to: 20", 4},
+      {"watch: length(jobs), keep: 1, to: 3", 3},
+      {"watch: length(jobs), keep: 1, from: 9, to: 20", 9},
+      {"watch: length(jobs), above: 5, add: 1, from: 2, to: 20", 4}};
+  for (const auto& [controller, workers] : cases) {
+    const CompiledScenario scenario = workers_under(controller);
+    const ScenarioPlan& plan = scenario.plan;
+    EXPECT_EQ(Traffic(plan).instances(*plan.find_part("worker")).times, workers) << controller;
+    EXPECT_NEAR(paid_workers(scenario, monthly_bill(scenario, PriceBook())), workers, 1e-9)
+        << controller;
+  }
+}
+
+TEST(Bill, HasAtLeastTheLeastSizeOfAnAutoscaler) {
+  for (const std::string most : {"25", "40"}) {
+    const CompiledScenario scenario =
+        workers_under("watch: length(jobs), keep: 100, from: 25, to: " + most);
+    const RunResult result = Simulation(scenario.plan, {.seed = 1, .go_on = {}}).run();
+    const ComponentResult* const workers =
+        find_in(result.components, "worker", &ComponentResult::name);
+    ASSERT_NE(workers, nullptr);
+    EXPECT_EQ(workers->instances.size(), 25U);
+    // The run begins with one worker, and a month with a tenth of the load needs no more.
+    for (const BilledMonth& month : {BilledMonth{},
+                                     BilledMonth{.run = &result},
+                                     BilledMonth{.run = &result, .traffic = 0.1}}) {
+      const Bill bill = monthly_bill(scenario, PriceBook(), month);
+      EXPECT_NEAR(paid_workers(scenario, bill), 25, 1e-9) << most;
+      EXPECT_NEAR(bill.may_save, 0, 1e-9) << most;
+    }
+  }
 }
 
 }  // namespace
