@@ -190,8 +190,8 @@ void Servers::report_notices(Notices& notices) const {
   }
   if (all.count > 0) {
     notices.add(
-        NoticeCode::kRejections,
-        name(),
+        NoticeCode::kUnjudged,  // callers get the answer `conflict`, which is no failure
+        "the work that " + name() + " refused",
         worded("{component} refused {refusals} {what}",
                {{"component", name()}, {"refusals", all.count}, {"what", std::string(all.what)}}));
   }

@@ -75,10 +75,10 @@ questions:
       - set: [components.rows.replication=async]
         shows: {lost(rows): 0}
   - ask: Can the accounts be in several shards?
-    answer: No. The database refuses such transactions, and a warning counts them.
+    answer: No. The database refuses each payment between two shards, so it fails. No money is lost.
     runs:
       - set: [components.rows.shards=2]
-        shows: {added(right): 1}
+        shows: {"error_rate(pay, 7s..14s)": 61.9%, added(right): 1}
   - ask: What if the control group waits 6 s before it chooses a new primary?
     answer: The buyers wait with it.
     runs:

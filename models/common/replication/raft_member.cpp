@@ -170,7 +170,7 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
     }
   }
   if (is_scattered(request)) {
-    co_return Reply::failed(Status::kConflict);
+    co_return refusal_as_primary();
   }
   const RaftServer::TracedWait wait(raft_, request.trace);
   Reply result{.value = raft_.next_index()};

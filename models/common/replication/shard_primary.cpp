@@ -5,7 +5,6 @@
 
 #include "models/algorithms/base/time.h"
 #include "models/common/control/replica_wait.h"
-#include "models/common/replication/caller_view.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"
@@ -135,10 +134,10 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   }
   if (rules_.replication.in_sync_min > 1 && refuses_writes()) [[unlikely]] {
     host().mark(request.trace, kByFewCopies);
-    co_return Reply{.status = Status::kUnavailable, .value = CallerView::name_of(number_)};
+    co_return refusal_as_primary();
   }
   if (is_scattered(request)) {
-    co_return Reply::failed(Status::kConflict);
+    co_return refusal_as_primary();
   }
   const std::uint64_t term = term_;
   const std::uint32_t bytes = record_bytes(request);

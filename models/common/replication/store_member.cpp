@@ -4,6 +4,7 @@
 
 #include "models/algorithms/base/time.h"
 #include "models/common/calls/connection_table.h"
+#include "models/common/replication/caller_view.h"
 #include "models/structures/movable.h"
 #include "sim/net/packet.h"
 #include "sim/net/region.h"
@@ -182,6 +183,10 @@ bool StoreMember::is_scattered(const Request& request) {
   });
   scattered_ += is_scattered ? 1 : 0;
   return is_scattered;
+}
+
+Reply StoreMember::refusal_as_primary() const {
+  return {.status = Status::kUnavailable, .value = CallerView::name_of(number_)};
 }
 
 const KeyPlacement& StoreMember::placement() const {

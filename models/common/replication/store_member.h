@@ -220,6 +220,9 @@ class StoreMember : public KeyedServer {
                                           const MemberLog& log) const;
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);
+  /// The failure of a change that this primary refuses. It names this member, so the caller does
+  /// not look for another primary, see CallerView.
+  [[nodiscard]] Reply refusal_as_primary() const;
   /// Records that the reply in `packet` acknowledges the change at this position of its log.
   void note_acknowledged(const Request& request, Position position, Packet& packet);
   /// A backup begins to replace its data.

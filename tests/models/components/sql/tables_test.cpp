@@ -135,6 +135,39 @@ run: {{duration: 5s}}
                                             replication));
     EXPECT_THAT(outcome.result.warnings(), testing::Contains(testing::HasSubstr("several shards")))
         << replication;
+    EXPECT_EQ(outcome.completed("pay"), 0) << replication;
+    EXPECT_NEAR(static_cast<double>(outcome.failed("pay", "unavailable")), 50, 1)  // 10/s for 5 s
+        << replication;
+  }
+}
+
+/// A caller that took the refusal for the loss of the primary would send the next call to a
+/// replica.
+TEST(SqlTables, ARefusedChangeFailsNoOtherRequest) {
+  for (const char* const replication : {"async", "raft"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users:
+    kind: clients
+    arrivals: {{constant: 30/s}}
+    requests:
+      - {{call: bank.pay, share: 50%}}
+      - {{call: bank.save, share: 50%}}
+  bank:
+    kind: service
+    on:
+      pay: [{{call: rows.transaction, changes: [{{key: 0, add: -1}}, {{key: 1, add: 1}}]}}]
+      save:
+        - {{call: rows.transaction, changes: [{{key: 0, add: 1}}]}}
+  rows: {{kind: sql, shards: 2, replicas: 3, replication: {0}, fail_over_after: 100ms,
+         tables: {{accounts: {{rows: 2, start: 5}}}}}}
+run: {{duration: 5s}}
+)",
+                                            replication));
+    EXPECT_EQ(outcome.completed("pay"), 0) << replication;
+    EXPECT_GT(outcome.failed("pay", "unavailable"), 0) << replication;
+    EXPECT_GT(outcome.completed("save"), 0) << replication;
+    EXPECT_EQ(outcome.failed("save"), 0) << replication;
   }
 }
 
