@@ -42,6 +42,11 @@ std::string suffering_text(const RunResult& result) {
                    "{} of {} requests fail", whole_percent(most->tally.error_ratio()), most->name);
 }
 
+/// True for a line that has no limit, and so only its reason to tell.
+bool is_of_finding(const ExpectationResult& line) {
+  return line.comparison.empty();
+}
+
 /// A fault happens once in a run, so another seed may change the verdict.
 bool is_one_sample(const RunResult& result) {
   return result.replications == 1 && std::ranges::any_of(result.timeline, [](const auto& event) {
@@ -274,9 +279,9 @@ std::string next_command(const RunResult& result) {
     return "";
   }
   const Verdict verdict = objectives.front().verdict;
-  return verdict == Verdict::kMissed                                  ? "why"
-         : verdict == Verdict::kInconclusive || is_one_sample(result) ? "check"
-                                                                      : "";
+  return verdict == Verdict::kMissed || is_of_finding(objectives.front()) ? "why"
+         : verdict == Verdict::kInconclusive || is_one_sample(result)     ? "check"
+                                                                          : "";
 }
 
 Answer answer_of(const RunResult& result) {
@@ -295,7 +300,8 @@ Answer answer_of(const RunResult& result) {
     const ExpectationResult& first = objectives.front();
     answer = {"INCONCLUSIVE",
               Colour::kYellow,
-              (suffering.empty() ? "" : suffering + ". ") + first.text + ": " + first.reason + ".",
+              (suffering.empty() ? "" : suffering + ". ") +
+                  (is_of_finding(first) ? "" : first.text + ": ") + first.reason + ".",
               {},
               {}};
   } else {

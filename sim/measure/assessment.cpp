@@ -29,7 +29,7 @@ constexpr Verdict kMiss = Verdict::kMissed;
 // clang-format off
 constexpr VerdictRow kVerdictTable[] = {
     //                                 run    check  change load   plan   round
-    {FindingKind::kOverload,          {kFine, kOpen, kMiss, kMiss, kMiss, kMiss}},
+    {FindingKind::kOverload,          {kOpen, kOpen, kMiss, kMiss, kMiss, kMiss}},
     {FindingKind::kUnjudgedOverload,  {kFine, kOpen, kMiss, kMiss, kMiss, kMiss}},
     {FindingKind::kDescribedOverload, {kFine, kFine, kFine, kMiss, kMiss, kMiss}},
     {FindingKind::kIntendedRejection, {kFine, kFine, kFine, kFine, kFine, kMiss}},
