@@ -292,6 +292,10 @@ Command sweep_command() {
   command.add("--json", &arguments->json, "Print JSON instead of a table");
   add_result_folder_options(command, arguments->folder);
   add_simulate_options(command, arguments->how);
+  command.add("--effort",
+              &arguments->how.study.later_effort,
+              "Events for each point to run on past its end (20M)",
+              {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_colour_option(command, arguments->colour);
   return command;
 }

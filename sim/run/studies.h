@@ -61,7 +61,7 @@ inline constexpr Study kStudyOfQuickCheck{.standard = Standard::kCheck, .effort 
 /// `compare` adds the replications itself, because both sides need the same number.
 inline constexpr Study kStudyOfComparison{.standard = Standard::kChange};
 
-inline constexpr Study kStudyOfSweep{.standard = Standard::kPlan};
+inline constexpr Study kStudyOfSweep{.standard = Standard::kPlan, .later_effort = kCheckEffort};
 
 /// Only the runs that confirm an answer run on.
 inline constexpr Study kStudyOfPlan{.standard = Standard::kPlan,

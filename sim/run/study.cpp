@@ -330,12 +330,14 @@ RunResult run_study(const ScenarioPlan& plan,
   afterwards.effort =
       later_effort - std::min(later_effort - later_effort / 4, further_events(plan, result));
   if (afterwards.includes_timeline) {
-    afterwards.run_later_servers = [&](const ScenarioPlan& later) {
+    afterwards.run_later_servers = [&, unrecorded = afterwards.runs](const ScenarioPlan& later) {
       Study until_decided = study;
       until_decided.fault_runs = FaultRuns::kAsNeeded;
-      return run_replications(later, afterwards.runs, until_decided, steering);
+      return run_replications(later, unrecorded, until_decided, steering);
     };
   }
+  // Only jumps reach a distant phase. They change no written figure, so each study allows them.
+  afterwards.runs.jumps.may_jump = plan.keys.run.skip_quiet.value_or(true);
   judge_afterwards(plan, afterwards, result);
   mark_intended_rejections(
       steering.limiters == nullptr ? full_limiters(plan) : *steering.limiters, plan, result);
