@@ -9,6 +9,7 @@
 
 #include "reports/html/comparison_page.h"
 #include "sim/measure/comparison.h"
+#include "sim/run/study.h"
 
 namespace napkin::cli {
 
@@ -20,8 +21,9 @@ struct ComparedSide {
   bool counts_failures = true;  ///< its percentiles count failed requests as infinitely slow
   /// If they do not: the percentiles that the failures would change, such as "p99(send)".
   std::set<std::string> without_failures{};
-  std::shared_ptr<const RunResult> result{};  ///< null for a stored result
-  std::string later_overload{};               ///< the text of that notice, if it has one
+  std::shared_ptr<const RunResult> result{};          ///< null for a stored result
+  std::string later_overload{};                       ///< the text of that notice, if it has one
+  std::shared_ptr<const LaterCourse> later_course{};  ///< null unless it has run on
 };
 
 /// Reads result.json in a result folder. Values get their present names. Throws FileError.

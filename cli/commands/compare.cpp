@@ -302,7 +302,7 @@ Command compare_command() {
   add_simulate_options(command, arguments->how);
   command.add("--effort",
               &arguments->effort,
-              "Additional events while it is undecided (20M)",
+              "Events for further runs, and to run on (20M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_result_folder_options(command, arguments->folder);
   command.add("--json", &arguments->json, "Print JSON instead of a table");

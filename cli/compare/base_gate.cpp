@@ -261,7 +261,7 @@ class BaseGate {
 
   int check_alone(const DesignVersion& version, GatedDesign& design) const {
     SimulateArguments how = arguments_.how;
-    how.study.effort = arguments_.effort;
+    how.study = how.study.with_effort(arguments_.effort, arguments_.effort);
     RunResult run = simulate(version.scenario, design.file, how).result;
     if (run.complete) {
       add_notices(run, design);

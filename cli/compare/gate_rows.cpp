@@ -87,6 +87,12 @@ std::optional<Finding> refused_overload(const RunResult& result) {
   return std::nullopt;
 }
 
+/// True if an objective is inconclusive for a finding, such as a later miss, and not for noise.
+bool is_refused(const RunResult& result, const std::string& objective) {
+  const auto* const own = find_in(result.expectations, objective, &ExpectationResult::text);
+  return own != nullptr && own->invalid;
+}
+
 Verdict usual_verdict(const Change& change, double& times_longer) {
   constexpr double kCostlierMax = 1.1;
   constexpr double kHeadroomKept = 0.8;
@@ -153,13 +159,15 @@ std::vector<GateRow> lost_service(const RunResult& before, const RunResult& afte
   for (const reports::JudgedLine& line : reports::judged_lines(after)) {
     const auto* const old = find_in(earlier, line.text, &reports::JudgedLine::text);
     const bool is_old =
-        old != nullptr && (old->verdict == line.verdict || old->verdict == Verdict::kMissed);
+        old != nullptr && (old->verdict == Verdict::kMissed ||
+                           (old->verdict == line.verdict &&
+                            (is_refused(before, line.text) || !is_refused(after, line.text))));
     if (line.verdict != Verdict::kMet) {
       rows.push_back({"objective " + line.text,
                       is_old ? Verdict::kMet : line.verdict,
                       fmt::format("{} ({}){}",
                                   line.word,
-                                  line.measured,
+                                  is_refused(after, line.text) ? line.reason : line.measured,
                                   is_old ? "; it was not met before either" : "")});
     }
   }

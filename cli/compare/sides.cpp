@@ -26,7 +26,8 @@ ComparedSide simulate_side(const std::string& file,
                            const std::vector<std::string>& settings,
                            const CompareArguments& arguments,
                            std::uint32_t replications,
-                           bool warns) {
+                           bool warns,
+                           std::shared_ptr<const LaterCourse> later_course) {
   ScenarioArguments scenario;
   scenario.file = file;
   scenario.settings = joined(arguments.of_both, settings);
@@ -42,13 +43,16 @@ ComparedSide simulate_side(const std::string& file,
   if (!is_chosen) {
     count = is_first ? std::max(count, std::uint32_t{kReplicationsMin}) : replications;
   }
-  FinishedRun run = simulate(loaded, file_name_of(scenario), arguments.how);
+  SimulateArguments how = arguments.how;
+  how.study.later_effort = arguments.effort;
+  how.steering.later_course = &later_course;
+  FinishedRun run = simulate(loaded, file_name_of(scenario), how);
   const std::uint64_t affordable =
       kCheapEvents / std::max<std::uint64_t>(run.result.events / count, 1);
   if (run.result.complete && !is_chosen && is_first &&
       std::min(affordable, kReplicationsCheap) > count) {
     count = static_cast<std::uint32_t>(std::min(affordable, kReplicationsCheap));
-    FinishedRun longer = simulate(loaded, file_name_of(scenario), arguments.how);
+    FinishedRun longer = simulate(loaded, file_name_of(scenario), how);
     if (longer.result.complete) {  // a budget may allow only the first run
       run = std::move(longer);
     }
@@ -58,7 +62,8 @@ ComparedSide simulate_side(const std::string& file,
           .run = reports::html::compared_run(run.result),
           .status = run.result.complete ? int{kMet} : exit_status_of(run.result),
           .result = planning::summary_of(run.result),
-          .later_overload = later == nullptr ? "" : later->text};
+          .later_overload = later == nullptr ? "" : later->text,
+          .later_course = later_course};
 }
 
 const std::string& second_of(const CompareArguments& arguments) {
@@ -74,7 +79,9 @@ bool may_add_replications(const CompareArguments& arguments) {
 
 }  // namespace
 
-Sides sides_of(const CompareArguments& arguments, std::uint32_t replications) {
+Sides sides_of(const CompareArguments& arguments,
+               std::uint32_t replications,
+               const Sides& earlier) {
   const std::string& second = second_of(arguments);
   const bool warns = replications == 0;
   Sides sides;
@@ -90,10 +97,16 @@ Sides sides_of(const CompareArguments& arguments, std::uint32_t replications) {
                       arguments.second.empty() ? std::vector<std::string>() : arguments.settings,
                       arguments,
                       std::max(replications, sides.replications()),
-                      warns && arguments.base.empty());
+                      warns && arguments.base.empty(),
+                      earlier.before.later_course);
   }
   if (sides.after.values.replications.empty() && sides.status() == kMet) {
-    sides.after = simulate_side(second, arguments.settings, arguments, sides.replications(), warns);
+    sides.after = simulate_side(second,
+                                arguments.settings,
+                                arguments,
+                                sides.replications(),
+                                warns,
+                                earlier.after.later_course);
   }
   if (sides.status() == kMet) {
     sides.changes = compare_results(
@@ -121,7 +134,7 @@ void decide(const CompareArguments& arguments,
       return;
     }
     left -= wanted * each;
-    Sides more = sides_of(arguments, static_cast<std::uint32_t>(wanted));
+    Sides more = sides_of(arguments, static_cast<std::uint32_t>(wanted), sides);
     if (more.status() != kMet) {
       sides.after.status = more.status();
       return;

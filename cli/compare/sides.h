@@ -54,7 +54,10 @@ struct Sides {
 };
 
 /// A scenario gets as many replications as a stored result has. With 0, it chooses the number.
-[[nodiscard]] Sides sides_of(const CompareArguments& arguments, std::uint32_t replications);
+/// `earlier` has the same sides with fewer replications, if there are any.
+[[nodiscard]] Sides sides_of(const CompareArguments& arguments,
+                             std::uint32_t replications,
+                             const Sides& earlier = {});
 
 /// Adds replications until the gate is decided, or until `--effort` is spent.
 void decide(const CompareArguments& arguments,

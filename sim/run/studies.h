@@ -59,7 +59,8 @@ inline constexpr Study kStudyOfCheck{.standard = Standard::kCheck,
 inline constexpr Study kStudyOfQuickCheck{.standard = Standard::kCheck, .effort = kCheckEffort};
 
 /// `compare` adds the replications itself, because both sides need the same number.
-inline constexpr Study kStudyOfComparison{.standard = Standard::kChange};
+inline constexpr Study kStudyOfComparison{.standard = Standard::kChange,
+                                          .later_effort = kCheckEffort};
 
 inline constexpr Study kStudyOfSweep{.standard = Standard::kPlan, .later_effort = kCheckEffort};
 

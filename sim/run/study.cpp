@@ -318,7 +318,9 @@ RunResult run_study(const ScenarioPlan& plan,
   }
   result.standard = study.standard;
   AfterwardsOptions afterwards{
-      .runs = runs, .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr};
+      .runs = runs,
+      .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr,
+      .known_course = steering.later_course};
   afterwards.runs.history = nullptr;
   afterwards.runs.all_traces = false;
   afterwards.runs.replay = false;

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,8 @@
 #include "sim/stats/run_result.h"
 
 namespace napkin {
+
+struct LaterCourse;
 
 /// How a caller directs a single study, for example with what it knows from earlier ones.
 struct Steering {
@@ -31,6 +34,9 @@ struct Steering {
   /// The limiters that may be meant to reject; if null, those that the load of the plan fills. A
   /// search names those of the written load.
   const std::vector<std::string>* limiters = nullptr;
+  /// A caller that repeats a study with more replications keeps the later course here, because that
+  /// depends only on the first one. May be null.
+  std::shared_ptr<const LaterCourse>* later_course = nullptr;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

@@ -126,8 +126,16 @@ void judge_afterwards(const ScenarioPlan& plan,
   }
   result.slow_processes = course.unreached;
   if (options.effort > 0 && !tested.empty() && is_worth_running_on(result)) {
-    course =
-        run_on(plan, result, tested, std::move(course.unreached), options.runs, options.effort);
+    std::shared_ptr<const LaterCourse> own;
+    auto& known = options.known_course == nullptr ? own : *options.known_course;
+    if (!known) {
+      known = std::make_shared<LaterCourse>(
+          run_on(plan, result, tested, std::move(course.unreached), options.runs, options.effort));
+    }
+    course = *known;
+    std::erase_if(course.misses, [&tested](const LaterMiss& miss) {
+      return find_in(tested, miss.objective) == nullptr;
+    });
   }
   result.later_run = course.run;
   if (const AuditLine* const failed = find_in(course.audit, false, &AuditLine::ok)) {

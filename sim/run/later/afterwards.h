@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 
 #include "sim/run/replications.h"
 #include "sim/spec/scenario_plan.h"
@@ -11,12 +12,17 @@
 
 namespace napkin {
 
+struct LaterCourse;
+
 struct AfterwardsOptions {
   Replications::Options runs{};
   std::uint64_t effort = 0;  ///< The events for running on. With 0, the arithmetic decides alone.
   /// False if the caller follows the events of the timeline itself, and asks only about the other
   /// slow processes.
   bool includes_timeline = true;
+  /// If it holds the course of an earlier call, that replaces running on. Otherwise it gets the new
+  /// course. May be null.
+  std::shared_ptr<const LaterCourse>* known_course = nullptr;
   /// Runs a plan with the servers that an unfinished move leaves. It may be empty.
   std::function<RunResult(const ScenarioPlan&)> run_later_servers{};
 };
