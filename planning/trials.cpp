@@ -295,13 +295,21 @@ RunResult Trials::run(CompiledScenario& scenario) {
 
 RunResult Trials::follow(const CompiledScenario& scenario,
                          const Pacing& pacing,
-                         const std::function<bool()>& is_decided) {
+                         const std::function<bool()>& is_decided,
+                         bool confirms) {
   return completed(run(
       scenario,
-      study_with(study_.effort),
+      confirms ? study_of_confirmation() : study_with(study_.effort),
       {.is_decided = [&](const RunResult& first) { return is_overloaded(first) || is_decided(); },
        .may_run_once = true,
-       .pacing = &pacing}));
+       .pacing = &pacing,
+       .trusts_harmless_phases = true}));
+}
+
+RunResult Trials::run_on(CompiledScenario& scenario, const Pacing* pacing) {
+  scenario.plan.keys.run.replications = 1;
+  return completed(run(
+      scenario, study_.with_effort(0, study_of_confirmation().later_effort), {.pacing = pacing}));
 }
 
 RunResult Trials::measure(const CompiledScenario& scenario) {

@@ -51,12 +51,17 @@ class Trials : public Variants {
   [[nodiscard]] RunResult run(CompiledScenario&& scenario) { return run(scenario); }
 
   /// A run that pauses. Further replications run only while its verdict is open, and unless
-  /// `is_decided` is true after the first one.
+  /// `is_decided` is true after the first one. If it `confirms`, it runs on through the phases that
+  /// may do harm.
   [[nodiscard]] RunResult follow(const CompiledScenario& scenario,
                                  const Pacing& pacing,
-                                 const std::function<bool()>& is_decided);
+                                 const std::function<bool()>& is_decided,
+                                 bool confirms);
 
-  /// The same without further replications, for values that decide nothing.
+  /// One replication, which runs on past its end as `check` does. `pacing` may be null.
+  [[nodiscard]] RunResult run_on(CompiledScenario& scenario, const Pacing* pacing);
+
+  /// A run without further replications, for values that decide nothing.
   [[nodiscard]] RunResult measure(const CompiledScenario& scenario);
 
   /// One replication. The result may be incomplete after `events_max`.

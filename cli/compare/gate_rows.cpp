@@ -163,12 +163,14 @@ std::vector<GateRow> lost_service(const RunResult& before, const RunResult& afte
                            (old->verdict == line.verdict &&
                             (is_refused(before, line.text) || !is_refused(after, line.text))));
     if (line.verdict != Verdict::kMet) {
-      rows.push_back({"objective " + line.text,
-                      is_old ? Verdict::kMet : line.verdict,
-                      fmt::format("{} ({}){}",
-                                  line.word,
-                                  is_refused(after, line.text) ? line.reason : line.measured,
-                                  is_old ? "; it was not met before either" : "")});
+      rows.push_back(
+          {"objective " + line.text,
+           is_old ? Verdict::kMet : line.verdict,
+           fmt::format(
+               "{} ({}){}",
+               line.word,
+               is_refused(after, line.text) ? line.measured + " in the written run" : line.measured,
+               is_old ? "; it was not met before either" : "")});
     }
   }
   if (const std::optional<Finding> overload = refused_overload(after);

@@ -167,7 +167,9 @@ std::vector<GateRow> lost_survival(FaultedVersion& before,
   const std::string name = "survives " + question;
   const auto* const worst = find_in(now.cases, now.verdict(), &planning::Survival::verdict);
   if (is_stopped || now.verdict() == Verdict::kMet || worst == nullptr) {
-    return is_stopped ? std::vector<GateRow>() : std::vector<GateRow>{{name, Verdict::kMet, "yes"}};
+    // If the design fails without a loss, the rows of its objectives say so.
+    return is_stopped || now.without_failure ? std::vector<GateRow>()
+                                             : std::vector<GateRow>{{name, Verdict::kMet, "yes"}};
   }
   Verdict earlier = Verdict::kMet;
   try {

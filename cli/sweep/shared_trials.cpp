@@ -56,8 +56,8 @@ auto fields_of(Fault& one) {
 
 /// The shortfall stays behind, see `judge_on_crew`.
 auto fields_of(planning::Survival& one) {
-  auto& [a, b, c, d, shortfall, experiment, e, f, g, h] = one;
-  return std::tie(a, b, c, d, experiment.faults, e, f.all, g, h);
+  auto& [a, b, c, d, shortfall, experiment, e, f, g, h, i] = one;
+  return std::tie(a, b, c, d, experiment.faults, e, f.all, g, h, i);
 }
 
 auto fields_of(planning::JudgedCase& one) {

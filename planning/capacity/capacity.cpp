@@ -171,8 +171,11 @@ void confirm(Trials& trials, CapacityReport& report) {
     const std::vector<std::string> settings = answer.parameter.settings(load);
     const std::optional<RunResult> result = trials.confirm(settings, size, answer.text(load));
     if (result) {
-      const Sustained sustained = survival.after_failures(
-          sustained_in(*result), joined(settings, {fmt::format("run.seed={}", result->seed)}));
+      const Sustained sustained =
+          survival.after_failures(sustained_in(*result),
+                                  joined(settings, {fmt::format("run.seed={}", result->seed)}),
+                                  nullptr,
+                                  SurvivalTest::Scope::kConfirmed);
       report.confirmations.push_back(
           {load,
            result->duration,

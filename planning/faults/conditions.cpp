@@ -42,6 +42,20 @@ std::string suspect_of(const FailureCase& failure) {
   return failure.group == "region" ? failure.text() : failure.group;
 }
 
+struct FailureTest {
+  const FailureCase* failure;
+  bool is_silent;
+  std::string name;
+  Sustained after{};
+  Notices notices{};
+  bool is_for_good = false;  ///< no slow process is left that could change its verdict
+};
+
+/// The entry for such a test among the passed ones.
+std::string for_good(const std::string& name) {
+  return name + ", for good";
+}
+
 Sustained sustained_after(const FailureCase& failure, const FaultTrial& trial) {
   Sustained after{trial.sustained,
                   trial.shortfall,
@@ -120,7 +134,9 @@ SurvivalTest::SurvivalTest(Trials& trials, std::string question)
 Sustained SurvivalTest::after_failures(Sustained healthy,
                                        const std::vector<std::string>& settings,
                                        std::set<std::string>* passed,
-                                       bool only_suspects) {
+                                       Scope scope) {
+  const bool only_suspects = scope == Scope::kSuspects;
+  const bool confirms = scope == Scope::kConfirmed;
   if (question_.empty() || (only_suspects && suspects_.empty()) ||
       healthy.verdict != Verdict::kMet) {
     return healthy;
@@ -138,20 +154,12 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   std::rotate(
       cases.begin(), std::ranges::find(cases, last_fatal_, &FailureCase::group), cases.end());
 
-  struct Test {
-    const FailureCase* failure;
-    bool is_silent;
-    std::string name;
-    Sustained after{};
-    Notices notices{};
-  };
-
-  std::vector<Test> tests;
+  std::vector<FailureTest> tests;
   for (const FailureCase& failure : cases) {
     for (const bool silent : {true, false}) {
       const std::string name = failure.text() + (silent ? ", silent" : "");
       if ((!only_suspects || suspects_.contains({suspect_of(failure), silent})) &&
-          (passed == nullptr || !passed->contains(name))) {
+          (passed == nullptr || !passed->contains(confirms && silent ? for_good(name) : name))) {
         tests.push_back({&failure, silent, name});
       }
     }
@@ -159,14 +167,19 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   trials_.expect("Testing the failures",
                  faults.events_of_trial() * static_cast<double>(tests.size()));
   trials_.run_side_by_side(tests.size(), [&](Trials& own, std::size_t index) {
-    Test& test = tests[index];
-    const FaultTrial trial = faults.branch(own).kill(
-        *test.failure, test.is_silent ? HostFault::kPowerFailure : HostFault::kCrash);
+    FailureTest& test = tests[index];
+    const FaultTrial trial =
+        faults.branch(own).kill(*test.failure,
+                                test.is_silent ? HostFault::kPowerFailure : HostFault::kCrash,
+                                {},
+                                confirms && test.is_silent);
+    test.is_for_good = confirms || std::ranges::all_of(trial.result.slow_processes,
+                                                       &SlowProcess::is_likely_harmless);
     test.after = sustained_after(*test.failure, trial);
     test.notices = trial.result.notices;
     return Sustained(healthy).admits(test.after);
   });
-  for (const Test& test : tests) {
+  for (const FailureTest& test : tests) {
     if (!healthy.admits(test.after)) {
       last_fatal_ = test.failure->group;
       suspects_.emplace(suspect_of(*test.failure), test.is_silent);
@@ -174,7 +187,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
     }
     trials_.keep(test.notices);
     if (passed != nullptr) {
-      passed->insert(test.name);
+      passed->insert({test.name, test.is_for_good ? for_good(test.name) : test.name});
     }
     healthy.level = std::max(healthy.level, test.after.level);
   }

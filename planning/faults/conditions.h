@@ -39,17 +39,22 @@ struct Sustained {
 /// instance and the copies of its data; each zone and each region is a case of its own.
 class SurvivalTest {
  public:
+  enum class Scope : std::uint8_t {
+    kSuspects,  ///< only parts die whose loss another variant did not survive
+    kAll,
+    kConfirmed,  ///< the remaining system also runs on through its slow processes
+  };
+
   /// `trials` must outlive this object. Throws ScenarioError for a question with a mistake.
   SurvivalTest(Trials& trials, std::string question);
 
   /// Adds the failures to the verdict of a run without them. Stops at the first failure that the
   /// variant does not certainly survive. `passed` has the cases that need no run, and gets further
   /// ones.
-  /// With `only_suspects`, only parts die whose loss another variant did not survive.
   [[nodiscard]] Sustained after_failures(Sustained healthy,
                                          const std::vector<std::string>& settings,
                                          std::set<std::string>* passed = nullptr,
-                                         bool only_suspects = false);
+                                         Scope scope = Scope::kAll);
 
   /// A lower bound of the load of the busiest cores, after the worst of the failures. Empty for a
   /// system without load.

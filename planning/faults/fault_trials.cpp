@@ -206,6 +206,14 @@ void FaultTrials::run_healthy() {
       compared_.duration < until ? std::min(failure_time_, compared_.duration / 3) : failure_time_;
 }
 
+RunResult FaultTrials::run_without_failure() {
+  CompiledScenario scenario = trials_->load_for(
+      joined(settings_, without_spikes_), {}, failure_time_, failure_time_ + measured_);
+  scenario.plan.skips_copies_before = time_for_shrinking(plan_);
+  select_objectives(scenario.plan);
+  return trials_->run_on(scenario, nullptr);
+}
+
 double FaultTrials::events_of_trial() const {
   constexpr Duration kUsualOutage = 5s;
   return static_cast<double>(compared_.events) / to_seconds(compared_.simulated()) *
@@ -224,12 +232,13 @@ void FaultTrials::reduce_load(double share) {
 }
 
 FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
-                                       const std::vector<std::string>& further) {
+                                       const std::vector<std::string>& further,
+                                       bool confirms) {
   FaultTrial refusing = kill(failure, HostFault::kCrash, further);
   if (refusing.sustained == Verdict::kMissed) {
     return refusing;
   }
-  FaultTrial silent = kill(failure, HostFault::kPowerFailure, further);
+  FaultTrial silent = kill(failure, HostFault::kPowerFailure, further, confirms);
   const bool is_worse = silent.sustained == refusing.sustained
                             ? silent.outage.failed + silent.outage.slow >
                                   refusing.outage.failed + refusing.outage.slow
@@ -243,7 +252,8 @@ FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
 
 FaultTrial FaultTrials::kill(const FailureCase& failure,
                              HostFault manner,
-                             const std::vector<std::string>& further) {
+                             const std::vector<std::string>& further,
+                             bool confirms) {
   constexpr Duration kUsualLength = 4min;  // for the display of the progress
   FaultTrial trial;
   trial.experiment = {collected(failure.addresses, [&](const std::string& address) {
@@ -266,9 +276,10 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
                       .effort = trials_->further_events()});
   course.on_long_wait = [&](double events) { expect_wait(*trials_, failure, events); };
   const Pacing pacing = course.pacing();
-  trial.result = depth_ == Depth::kServiceOnly
-                     ? trials_->run_once(scenario, kFaultyEventsMax, &pacing)
-                     : trials_->follow(scenario, pacing, [&course] { return course.is_decided(); });
+  trial.result =
+      depth_ == Depth::kServiceOnly
+          ? trials_->run_once(scenario, kFaultyEventsMax, &pacing)
+          : trials_->follow(scenario, pacing, [&course] { return course.is_decided(); }, confirms);
   Outage& outage = trial.outage = course.outage(trial.result, compared_);
   // The first run without faults is too short to know rare failures, and has other settings.
   if (depth_ == Depth::kObjectives && outage.still_harmed > 0 &&

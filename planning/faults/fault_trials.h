@@ -59,14 +59,22 @@ class FaultTrials {
     return copy;
   }
 
-  /// `further` are settings of this trial alone.
+  /// A short run at the time of the failure, but without it. It has the objectives, and runs on as
+  /// `check` does. Call it after `run_healthy`.
+  [[nodiscard]] RunResult run_without_failure();
+
+  /// `further` are settings of this trial alone. If it `confirms`, the remaining system also runs
+  /// on through its slow processes.
   [[nodiscard]] FaultTrial kill(const FailureCase& failure,
                                 HostFault manner,
-                                const std::vector<std::string>& further = {});
+                                const std::vector<std::string>& further = {},
+                                bool confirms = false);
 
-  /// The worse trial of two: the parts refuse connections, and they are silent.
+  /// The worse trial of two: the parts refuse connections, and they are silent. Both leave the
+  /// same servers, so only the second one `confirms`.
   [[nodiscard]] FaultTrial kill_both_ways(const FailureCase& failure,
-                                          const std::vector<std::string>& further = {});
+                                          const std::vector<std::string>& further = {},
+                                          bool confirms = false);
 
   [[nodiscard]] Time failure_time() const { return failure_time_; }
 

@@ -42,12 +42,13 @@ Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
 /// changes it.
 Survival judge(FaultTrials& faults,
                const std::vector<ValueRange>& ranges,
-               const FailureCase& failure) {
-  Survival survival = survival_of(failure, faults.kill_both_ways(failure));
+               const FailureCase& failure,
+               bool confirms) {
+  Survival survival = survival_of(failure, faults.kill_both_ways(failure, {}, confirms));
   for (const ValueRange& range : ranges) {
     const auto [lowest, highest] = ends_of(range);
     for (const std::string& end : {lowest, highest}) {
-      const Verdict other = faults.kill_both_ways(failure, {end}).sustained;
+      const Verdict other = faults.kill_both_ways(failure, {end}, confirms).sustained;
       if (other != survival.verdict) {
         survival.verdict = Verdict::kInconclusive;
         survival.decisive = end;
@@ -70,7 +71,8 @@ Survival as_for(const FailureCase& failure, Survival equal) {
 /// The first failure stands for the others, unless its verdict is close.
 JudgedCase judge_equals(const Trials& trials,
                         const FaultTrials& faults,
-                        const std::vector<FailureCase>& failures) {
+                        const std::vector<FailureCase>& failures,
+                        bool confirms) {
   Trials own = trials.branch();
   FaultTrials own_faults = faults.branch(own);
   std::vector<Survival> all;
@@ -79,7 +81,7 @@ JudgedCase judge_equals(const Trials& trials,
       if (!all.empty() && all.front().runs == 1) {
         all.push_back(as_for(failure, all.front()));
       } else {
-        all.push_back(judge(own_faults, own.ranges(), failure));
+        all.push_back(judge(own_faults, own.ranges(), failure, confirms));
         own.tell("without " + failure.text(), all.back().verdict);
       }
     }
@@ -121,6 +123,53 @@ void look_at_first_failure(Trials& trials,
   });
 }
 
+bool misses_later(const RunResult& control) {
+  const Assessment findings = assess(control);
+  return find_in(findings, FindingKind::kLaterMiss, &Finding::kind) != nullptr;
+}
+
+/// True if a trial has the flaw that the system also has without a failure. An outage without an
+/// end is the failure's own harm, unless the same part was overloaded before.
+bool has_same_flaw(const Survival& one, const Shortfall& anyway) {
+  const Shortfall& own = one.shortfall;
+  if (own.overload && anyway.overload) {
+    return own.overload->component == anyway.overload->component;
+  }
+  const bool is_same_objective = own.broken && anyway.broken &&
+                                 own.broken->text == anyway.broken->text &&
+                                 own.broken->invalid == anyway.broken->invalid;
+  const bool is_same_part = own.full && anyway.full && own.full->name == anyway.full->name;
+  return !one.outage.is_lasting && !own.overload && (is_same_objective || is_same_part);
+}
+
+/// Takes the blame from the failures for what `control`, a run without any, shows too.
+void compare_with_control(const RunResult& control, SurvivalReport& report) {
+  if (judge_trial(control).verdict != Verdict::kMissed) {
+    return;
+  }
+  const Shortfall anyway = shortfall_of(control);
+  const bool is_later = misses_later(control);
+  for (Survival& one : report.cases) {
+    one.fails_anyway = one.verdict == Verdict::kMet ? is_later : has_same_flaw(one, anyway);
+    one.verdict = one.fails_anyway ? Verdict::kInconclusive : one.verdict;
+    if (one.fails_anyway || is_later) {
+      report.without_failure = anyway;
+    }
+  }
+}
+
+/// A later miss without a failure is told once, and not again by each trial that foresees it.
+Notices notices_of_cases(const SurvivalReport& report) {
+  Notices notices;
+  for (const Survival& one : report.cases) {
+    notices.merge(one.notices.only([&one](const Notice& notice) {
+      return !one.fails_anyway ||
+             (notice.code != NoticeCode::kLaterOverload && notice.code != NoticeCode::kLaterPhase);
+    }));
+  }
+  return notices;
+}
+
 /// Adds the cases in their order. Throws SearchStopped if one of them was stopped.
 void add_cases(Trials& trials,
                const std::vector<std::vector<std::size_t>>& groups,
@@ -142,11 +191,6 @@ void add_cases(Trials& trials,
     }
   }
   report.cases = collected(by_index, [](const auto& one) { return one.second; });
-  Notices notices;
-  for (const Survival& one : report.cases) {
-    notices.merge(one.notices);
-  }
-  trials.keep(notices);
   if (!stop_reason.empty()) {
     throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});
   }
@@ -161,7 +205,7 @@ Verdict SurvivalReport::verdict() const {
   if (!slice.empty()) {
     return Verdict::kInconclusive;  // an instance is a larger share of a slice
   }
-  return any(Verdict::kMissed)                                 ? Verdict::kMissed
+  return any(Verdict::kMissed) || without_failure              ? Verdict::kMissed
          : any(Verdict::kInconclusive) || !stop_reason.empty() ? Verdict::kInconclusive
                                                                : Verdict::kMet;
 }
@@ -215,14 +259,28 @@ SurvivalReport find_survival(Trials& trials,
     const auto groups = equal_cases(scenario.plan, faults.healthy(), failures.cases);
     trials.expect("Testing the failures",
                   2 * faults.events_of_trial() * static_cast<double>(groups.size()));
+    std::optional<RunResult> control;
+    if (!faults.healthy().slow_processes.empty() || !faults.healthy().timeline.empty()) {
+      control = faults.run_without_failure();
+    }
+    const bool confirms = !control || !misses_later(*control);
     std::vector<JudgedCase> judged(groups.size());
     judge_cases(judged, [&](std::size_t group) {
-      return judge_equals(trials, faults, collected(groups[group], [&](std::size_t index) {
-                            return failures.cases[index];
-                          }));
+      return judge_equals(
+          trials,
+          faults,
+          collected(groups[group], [&](std::size_t index) { return failures.cases[index]; }),
+          confirms);
     });
     add_cases(trials, groups, std::move(judged), report);
+    if (!control && report.verdict() != Verdict::kMet) {
+      control = faults.run_without_failure();
+    }
+    if (control) {
+      compare_with_control(*control, report);
+    }
   });
+  trials.keep(notices_of_cases(report));
   report.stop_reason = trials.stop_reason();
   report.best_so_far = trials.best_so_far();
   report.effort = trials.effort();

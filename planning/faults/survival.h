@@ -24,6 +24,8 @@ struct Survival {
   Notices notices{};       ///< of its run, such as the gaps of a product
   std::uint32_t runs = 0;  ///< of that manner; more than one if its verdict was close
   std::string same_as{};   ///< the equal case whose trials stand for this one; else empty
+  /// It falls short as the system does without the failure, so its trial cannot judge the failure.
+  bool fails_anyway = false;
 };
 
 /// The answer to "what may fail?".
@@ -39,7 +41,10 @@ struct SurvivalReport {
   std::vector<std::string> settled{};  ///< the overrides for the steady state of its runs
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped
 
-  /// The least favourable verdict of all cases.
+  /// Set if the system misses its objectives in the same way without any failure.
+  std::optional<Shortfall> without_failure{};
+
+  /// The least favourable verdict of all cases, and of the system without a failure.
   [[nodiscard]] Verdict verdict() const;
 };
 

@@ -35,6 +35,12 @@ void announce_first_run(Trials& trials, const Settings& fleet, const Duty& duty,
                    .runs = "a first run"});
 }
 
+SurvivalTest::Scope scope_of(Rigour rigour) {
+  return rigour == Rigour::kScreen      ? SurvivalTest::Scope::kSuspects
+         : rigour == Rigour::kConfirmed ? SurvivalTest::Scope::kConfirmed
+                                        : SurvivalTest::Scope::kAll;
+}
+
 std::string name_of(const Examination& one) {
   return one.settings.empty() ? "today's fleet" : fmt::format("{}", fmt::join(one.settings, ", "));
 }
@@ -102,7 +108,7 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
         trials_.confirm(one.settings, size_of(*one.run), name_of(one));
     add_test(longer ? judged(*longer, one.settings) : Sustained{Verdict::kInconclusive}, one);
   });
-  one.outcome = survival_.after_failures(one.outcome, one.settings, &one.passed, is_screen);
+  one.outcome = survival_.after_failures(one.outcome, one.settings, &one.passed, scope_of(rigour));
   failed_tests_.insert("loss of " + one.outcome.shortfall.failure);
   test("burst", !is_screen || failed_tests_.contains("burst"), [&] {
     const std::optional<Burst> burst = burst_for(trials_.whole_plan(one.settings), *one.run);

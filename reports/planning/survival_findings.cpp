@@ -67,13 +67,13 @@ void add_causes(const std::vector<Survival>& cases, Findings& answer) {
   std::set<std::string> groups;
   for (const Survival& one : cases) {
     if ((one.verdict == Verdict::kMissed || one.outage.is_lasting || one.outage.lacks_effort) &&
-        groups.insert(one.failure.group).second) {
+        !one.fails_anyway && groups.insert(one.failure.group).second) {
       answer.say(rule_text(one));
       answer.say(one.outage.lacks_effort ? "" : why_not_text(one.shortfall));
     }
   }
   const auto needs_runs = [](const Survival& one) {
-    return one.verdict == Verdict::kInconclusive && one.decisive.empty() &&
+    return one.verdict == Verdict::kInconclusive && one.decisive.empty() && !one.fails_anyway &&
            (one.outage.lacks_effort || one.shortfall.unmet);
   };
   answer.say(std::ranges::any_of(cases, needs_runs)
@@ -85,6 +85,9 @@ void add_causes(const std::vector<Survival>& cases, Findings& answer) {
 }
 
 std::string reason_of(const Survival& one) {
+  if (one.fails_anyway) {
+    return "also fails without this loss";
+  }
   if (!one.decisive.empty()) {
     return "depends on " + one.decisive;
   }
@@ -182,6 +185,10 @@ std::string survival_headline(const planning::SurvivalReport& report) {
                : stopped_text(report.stop_reason, report.best_so_far) +
                      (report.cases.empty() ? "" : " " + so_far + ".");
   }
+  if (report.without_failure) {
+    return fmt::format("The design fails even without any loss, so mend that first: {}.",
+                       trouble_text(*report.without_failure));
+  }
   const std::int64_t met = count(Verdict::kMet);
   const std::int64_t open = count(Verdict::kInconclusive);
   const auto all = static_cast<std::int64_t>(report.cases.size());
@@ -273,6 +280,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
             ? fmt::format("To accept no such outage, ask for \"{} within 30s\".", report.question)
             : "");
   }
+  answer.say(report.without_failure ? why_not_text(*report.without_failure) : "");
   add_causes(report.cases, answer);
   answer.add(table_of(report.cases));
   if (std::ranges::any_of(report.cases, has_slow_requests)) {
@@ -309,6 +317,7 @@ Json json_of(const planning::SurvivalReport& report) {
         {"outage_seconds", !has_end(outage) ? Json() : Json(to_seconds(outage.length))},
         {"slow_requests", has_end(outage) ? Json(outage.slow) : Json()},
         {"extrapolated_seconds", to_seconds(outage.drains_in)},
+        {"fails_anyway", one.fails_anyway},
         {"runs", std::uint64_t{one.runs}},
         {"same_as", one.same_as},
         {"still_harmed", outage.still_harmed},
@@ -325,21 +334,23 @@ Json json_of(const planning::SurvivalReport& report) {
     return Json::Object{
         {"all", std::uint64_t{one.all}}, {"chosen", std::uint64_t{one.chosen}}, {"name", one.name}};
   });
-  return versioned({{"best_so_far", guess_json(report.best_so_far)},
-                    {"cases", cases},
-                    {"settled", report.settled},
-                    {"complete", report.stop_reason.empty()},
-                    {"incomplete_reason", report.stop_reason},
-                    {"samples", samples},
-                    {"verdict", to_string(report.verdict())}},
-                   "survive",
-                   {{"down_seconds", "s"},
-                    {"extrapolated_seconds", "s"},
-                    {"failed", "ratio"},
-                    {"failed_requests", "requests"},
-                    {"outage_seconds", "s"},
-                    {"slow_requests", "requests"},
-                    {"still_harmed", "ratio"}});
+  return versioned(
+      {{"best_so_far", guess_json(report.best_so_far)},
+       {"cases", cases},
+       {"settled", report.settled},
+       {"complete", report.stop_reason.empty()},
+       {"incomplete_reason", report.stop_reason},
+       {"samples", samples},
+       {"without_failure", report.without_failure ? trouble_text(*report.without_failure) : ""},
+       {"verdict", to_string(report.verdict())}},
+      "survive",
+      {{"down_seconds", "s"},
+       {"extrapolated_seconds", "s"},
+       {"failed", "ratio"},
+       {"failed_requests", "requests"},
+       {"outage_seconds", "s"},
+       {"slow_requests", "requests"},
+       {"still_harmed", "ratio"}});
 }
 
 }  // namespace napkin::reports

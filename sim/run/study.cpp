@@ -320,6 +320,7 @@ RunResult run_study(const ScenarioPlan& plan,
   AfterwardsOptions afterwards{
       .runs = runs,
       .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr,
+      .trusts_harmless_phases = steering.trusts_harmless_phases,
       .known_course = steering.later_course};
   afterwards.runs.history = nullptr;
   afterwards.runs.all_traces = false;

@@ -31,6 +31,9 @@ struct Steering {
   /// The caller asks only about the simulated time, not about what its timeline does later.
   /// That is also true of each run with pauses.
   bool ends_with_run = false;
+  /// The run goes on only for a phase that is not likely to be harmless, because another study has
+  /// followed the others.
+  bool trusts_harmless_phases = false;
   /// The limiters that may be meant to reject; if null, those that the load of the plan fills. A
   /// search names those of the written load.
   const std::vector<std::string>* limiters = nullptr;

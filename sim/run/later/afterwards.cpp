@@ -125,7 +125,9 @@ void judge_afterwards(const ScenarioPlan& plan,
     std::erase_if(course.unreached, is_of_timeline);
   }
   result.slow_processes = course.unreached;
-  if (options.effort > 0 && !tested.empty() && is_worth_running_on(result)) {
+  const bool is_trusted = options.trusts_harmless_phases &&
+                          std::ranges::all_of(course.unreached, &SlowProcess::is_likely_harmless);
+  if (options.effort > 0 && !is_trusted && !tested.empty() && is_worth_running_on(result)) {
     std::shared_ptr<const LaterCourse> own;
     auto& known = options.known_course == nullptr ? own : *options.known_course;
     if (!known) {

@@ -20,6 +20,7 @@ struct AfterwardsOptions {
   /// False if the caller follows the events of the timeline itself, and asks only about the other
   /// slow processes.
   bool includes_timeline = true;
+  bool trusts_harmless_phases = false;  ///< It runs on only if another phase is pending.
   /// If it holds the course of an earlier call, that replaces running on. Otherwise it gets the new
   /// course. May be null.
   std::shared_ptr<const LaterCourse>* known_course = nullptr;
