@@ -312,6 +312,12 @@ RunResult Trials::run_on(CompiledScenario& scenario, const Pacing* pacing) {
       scenario, study_.with_effort(0, study_of_confirmation().later_effort), {.pacing = pacing}));
 }
 
+RunResult Trials::as_trial(const ScenarioPlan& plan, RunResult stretch) const {
+  mark_intended_rejections(full_limiters_, plan, stretch);
+  set_aside_intended_rejections(plan, stretch);
+  return stretch;
+}
+
 RunResult Trials::measure(const CompiledScenario& scenario) {
   return completed(run(scenario, study_with(0), {.ends_with_run = true}));
 }

@@ -61,6 +61,9 @@ class Trials : public Variants {
   /// One replication, which runs on past its end as `check` does. `pacing` may be null.
   [[nodiscard]] RunResult run_on(CompiledScenario& scenario, const Pacing* pacing);
 
+  /// A stretch of a run without the limiters that are meant to reject, like the result of a trial.
+  [[nodiscard]] RunResult as_trial(const ScenarioPlan& plan, RunResult stretch) const;
+
   /// A run without further replications, for values that decide nothing.
   [[nodiscard]] RunResult measure(const CompiledScenario& scenario);
 

@@ -96,6 +96,19 @@ class MovePlanning {
   static constexpr double kClearlyLower = 0.9;
   static constexpr Duration kLossAfter = 3s;
 
+  /// The system that the last change leaves must last, so its final stretch runs on.
+  void follow_to_end(CompiledScenario& scenario, Time until, const MoveRuns::Watch& watch) {
+    if (!report_.is_last) {
+      runs_.follow(scenario, until, watch);
+      return;
+    }
+    RunResult last = runs_.confirm(scenario, until, watch);
+    if (report_.stretches.after) {
+      trials_.keep(last.notices.only(NoticeCode::kLaterPhase));
+      report_.stretches.after = std::move(last);
+    }
+  }
+
   /// One run finds its end. The next one has all of it in one stretch.
   void run_operation() {
     constexpr std::uint64_t kEventsMost = 7'000'000;
@@ -120,7 +133,7 @@ class MovePlanning {
     const bool has_ended = report_.outcome.state == EventState::kDone;
     const Time end = runs_.start() + std::max(took + kForReplies, runs_.stretch());
     CompiledScenario scenario = runs_.load({});
-    runs_.follow(scenario, end, [&](const RunResult& seen) -> std::optional<Duration> {
+    follow_to_end(scenario, end, [&](const RunResult& seen) -> std::optional<Duration> {
       if (seen.duration > end) {
         report_.stretches.after = seen;
         return std::nullopt;
@@ -159,7 +172,7 @@ class MovePlanning {
     scenario.plan.skips_copies_from = end + 1ms;
     MoveStretches& all = report_.stretches;
     bool has_switched = false;
-    runs_.follow(scenario, end, [&](const RunResult& seen) -> std::optional<Duration> {
+    follow_to_end(scenario, end, [&](const RunResult& seen) -> std::optional<Duration> {
       const DataMove* const move = runs_.move_in(seen);
       if (seen.duration <= end) {
         all = {.before = runs_.quiet(), .copy = seen, .early = runs_.early()};
@@ -351,7 +364,8 @@ Verdict MoveReport::verdict() const {
   };
   if (written &&
       (has(Verdict::kMissed) || written->overload || !std::isfinite(seconds_with(*written)) ||
-       (stretches.after && !stretches.after->overloads.empty()))) {
+       (stretches.after &&
+        verdict_of(assess(*stretches.after), Standard::kLoadTest) == Verdict::kMissed))) {
     return Verdict::kMissed;
   }
   return written && stretches.after && !has(Verdict::kInconclusive) ? Verdict::kMet

@@ -37,6 +37,7 @@ struct CopyTrial {
 /// The plan of one change.
 struct MoveReport {
   TimelineMove move{};
+  bool is_last = false;                ///< of the timeline
   std::optional<CopyTrial> written{};  ///< nothing if no data has moved
   double bytes = 0;
   double lead = 0;  ///< seconds until the first data flows

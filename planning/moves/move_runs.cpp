@@ -153,14 +153,23 @@ CompiledScenario MoveRuns::load(const std::vector<std::string>& settings,
   return scenario;
 }
 
+Pacing MoveRuns::pacing_for(const ScenarioPlan& plan, Time until, const Watch& watch) const {
+  return {until,
+          [this, &plan, &watch](Time now, const Pacing::Look& look) -> std::optional<Time> {
+            const std::optional<Duration> next = watch(trials_.as_trial(plan, look()));
+            return next ? std::optional(now + *next) : std::nullopt;
+          },
+          covers_outage};
+}
+
 void MoveRuns::follow(CompiledScenario& scenario, Time until, const Watch& watch) const {
-  const Pacing pacing{until,
-                      [&watch](Time now, const Pacing::Look& look) -> std::optional<Time> {
-                        const std::optional<Duration> next = watch(look());
-                        return next ? std::optional(now + *next) : std::nullopt;
-                      },
-                      covers_outage};
+  const Pacing pacing = pacing_for(scenario.plan, until, watch);
   static_cast<void>(trials_.run_once(scenario, std::numeric_limits<std::int64_t>::max(), &pacing));
+}
+
+RunResult MoveRuns::confirm(CompiledScenario& scenario, Time until, const Watch& watch) const {
+  const Pacing pacing = pacing_for(scenario.plan, until, watch);
+  return trials_.run_on(scenario, &pacing);
 }
 
 RunResult MoveRuns::copy(CompiledScenario scenario) const {

@@ -36,6 +36,9 @@ class MoveRuns {
   /// The first stretch lasts from the start of the move to `until`.
   void follow(CompiledScenario& scenario, Time until, const Watch& watch) const;
 
+  /// The same, but it then runs on as `check` does. Returns the last stretch with those verdicts.
+  [[nodiscard]] RunResult confirm(CompiledScenario& scenario, Time until, const Watch& watch) const;
+
   /// One stretch of the copy.
   [[nodiscard]] RunResult copy(CompiledScenario scenario) const;
 
@@ -69,6 +72,9 @@ class MoveRuns {
   [[nodiscard]] static EventOutcome outcome_since(const RunResult& run, Time since);
 
  private:
+  /// Its arguments must outlive the result.
+  [[nodiscard]] Pacing pacing_for(const ScenarioPlan& plan, Time until, const Watch& watch) const;
+
   /// Runs the entry after those before it, to see when the next one may begin.
   void prepare_with(const TimelineEntry& entry, std::size_t index, Preparations& known);
 

@@ -99,7 +99,8 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
                        std::ranges::count_if(plan.expectations, describes_phase))};
   std::set<std::size_t> entries;
   for (const TimelineMove& move : moves) {
-    all.steps.push_back({.move = move, .currency = prices.currency()});
+    all.steps.push_back(
+        {.move = move, .is_last = &move == &moves.back(), .currency = prices.currency()});
     entries.insert({move.entry, move.rolled_back_by.value_or(move.entry)});
   }
   for (std::size_t index = 0; index < plan.keys.timeline.size(); ++index) {

@@ -5,6 +5,7 @@
 
 #include "planning/faults/trial_window.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/result_queries.h"
 
@@ -154,7 +155,7 @@ bool fails_afterwards(const MoveStretches& seen,
     return false;  // the backlog of the copy may outlast it
   }
   const RunResult& after = *seen.after;
-  return !after.overloads.empty() ||
+  return verdict_of(assess(after), Standard::kLoadTest) == Verdict::kMissed ||
          std::ranges::any_of(objectives, [&after](const Expectation& one) {
            const MeasureSource source = one.measure.info.source;
            return (source == MeasureSource::kRequests || source == MeasureSource::kResource) &&
