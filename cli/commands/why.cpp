@@ -36,7 +36,7 @@ int why(const WhyArguments& arguments) {
     return Interrupt::exit_status();
   }
   return report.result.complete && !report.stop_reason.empty() ? kStopped
-                                                               : exit_status_of(report.result);
+                                                               : exit_status_of(report.asked());
 }
 
 Command why_command() {

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "planning/remedies/variant_runs.h"
 #include "planning/settled_start.h"
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
@@ -82,17 +83,15 @@ void withdraw_if_refuted(ExplainedObjective& one) {
 /// A missed objective may have no cause among the facts. Unless the advice has helped, its best
 /// remedy counts as one of its trials.
 void add_weaknesses(WhyReport& report) {
-  for (std::size_t index = 0; index < report.result.expectations.size(); ++index) {
+  for (const std::size_t index : objectives_to_mend(report.result)) {
     const ExpectationResult& objective = report.result.expectations[index];
     auto own = std::ranges::find(report.explained, std::optional(index), [](const auto& one) {
       return one.cause.objective;
     });
-    if (objective.verdict != Verdict::kMissed) {
-      continue;
-    }
     if (own == report.explained.end()) {
       own = report.explained.insert(own, {{.objective = index}, objective});
     }
+    own->is_to_mend = true;
     const bool has_setting = std::ranges::any_of(
         own->trials, [](const CauseTrial& one) { return !one.without && one.ends_harm; });
     for (const Remedy& remedy : report.weaknesses.remedies) {
@@ -138,18 +137,15 @@ void try_settled_start(LoadRequest scenario,
   }
 }
 
-}  // namespace
-
-WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
-  const CompiledScenario written = runner.load(scenario);
-  WhyReport report{.result = runner.run(written, kStudyOfCheck, {})};
+/// Adds the remedies and the causes for the result of the report. `plan` is that of `scenario`.
+void explain(const LoadRequest& scenario,
+             const ScenarioPlan& plan,
+             const Runner& runner,
+             WhyReport& report) {
   const RunResult& result = report.result;
   report.stop_reason = result.incomplete_reason;
-  // The search comes first, because the user waits for a remedy. An overload leaves no verdict
-  // whose weaknesses could be tested.
-  const bool searches =
-      report.stop_reason.empty() && verdict_lines(result).size() == result.expectations.size();
-  if (searches) {
+  // The search comes first, because the user waits for a remedy.
+  if (report.stop_reason.empty()) {
     report.weaknesses = find_weaknesses(scenario, runner, result);
     report.stop_reason = report.weaknesses.stop_reason;
   }
@@ -189,11 +185,33 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
     report.explained.push_back(std::move(one));
   }
   if (report.stop_reason.empty()) {
-    try_settled_start(scenario, written.plan, runner, report);
+    try_settled_start(scenario, plan, runner, report);
   }
-  if (searches) {
+  if (result.complete) {
     add_weaknesses(report);
   }
+}
+
+}  // namespace
+
+WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
+  const CompiledScenario written = runner.load(scenario);
+  WhyReport report{.result = runner.run(written, kStudyOfCheck, {})};
+  if (std::vector<std::string> settings = report.result.later_run.settings_of_miss;
+      !settings.empty()) {
+    LoadRequest longer = scenario;
+    longer.settings = joined(std::move(longer.settings), settings);
+    const CompiledScenario variant = runner.load(longer);
+    RunResult later = runner.run(variant, kStudyOfCheck.with_effort(kVariantEffort), {});
+    report.events_of_facts += later.events;
+    if (later.complete && !objectives_to_mend(later).empty()) {
+      report.written = std::exchange(report.result, std::move(later));
+      report.longer = std::move(settings);
+      explain(longer, variant.plan, runner, report);
+      return report;
+    }
+  }
+  explain(scenario, written.plan, runner, report);
   return report;
 }
 

@@ -22,6 +22,7 @@ struct ExplainedObjective {
   ExpectationResult objective{};
   std::vector<CauseTrial> trials{};
   std::optional<TimelineEvent> withdrawn{};  ///< the run blamed it, but its removal changes nothing
+  bool is_to_mend = false;                   ///< see objectives_to_mend
 };
 
 struct WhyReport {
@@ -30,10 +31,18 @@ struct WhyReport {
   Weaknesses weaknesses{};
   std::string stop_reason{};          ///< empty if all runs were complete
   std::uint64_t events_of_facts = 0;  ///< of the runs that test the causes
+  /// Set if the scenario misses only after its written end. `result` is then that of a run with the
+  /// settings `longer`, which shows the miss.
+  std::optional<RunResult> written{};
+  std::vector<std::string> longer{};
+
+  /// The result that gives the verdict.
+  [[nodiscard]] const RunResult& asked() const { return written ? *written : result; }
 };
 
 /// Runs the scenario, then once without each trigger, and then the experiments. If a cause is not
-/// known, it leaves out each entry of the timeline in turn. Throws ScenarioError.
+/// known, it leaves out each entry of the timeline in turn. A later miss is explained in a longer
+/// run. Throws ScenarioError.
 [[nodiscard]] WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner);
 
 }  // namespace napkin::planning

@@ -64,7 +64,50 @@ std::vector<std::string> later_spikes(const ScenarioPlan& plan, Duration delay) 
   return settings;
 }
 
+/// The overload for which `check` refuses the run; null if there is none.
+const Overload* refused_overload(const RunResult& run) {
+  return find_in(run.overloads, false, &Overload::is_expected);
+}
+
 }  // namespace
+
+Experiments::Goals objectives_to_mend(const RunResult& result) {
+  const auto all_that = [&result](const auto& fits) {
+    Experiments::Goals goals;
+    for (std::size_t index = 0; index < result.expectations.size(); ++index) {
+      if (fits(result.expectations[index])) {
+        goals.push_back(index);
+      }
+    }
+    return goals;
+  };
+  Experiments::Goals goals =
+      all_that([](const ExpectationResult& one) { return one.verdict == Verdict::kMissed; });
+  if (goals.empty()) {
+    goals = all_that(
+        [](const ExpectationResult& one) { return one.invalid == NoticeCode::kLaterOverload; });
+  }
+  if (goals.empty() && refused_overload(result) != nullptr) {
+    goals = all_that([](const ExpectationResult& one) { return !one.invalid; });
+  }
+  return goals;
+}
+
+bool VariantRuns::is_goal(std::size_t objective) const {
+  return find_in(goals_, objective) != nullptr;
+}
+
+/// If the scenario misses nothing yet, a variant has not mended it while a part is overloaded.
+std::vector<double> VariantRuns::excess_in(const RunResult& run) const {
+  std::vector<double> excess = collected(run.expectations, excess_over);
+  const Overload* const overload = refused_overload(run);
+  for (const std::size_t goal : goals_) {
+    if (overload != nullptr && result_.expectations[goal].verdict != Verdict::kMissed) {
+      excess.at(goal) = std::max(excess.at(goal), 1 + std::max(overload->load, 1.0));
+    }
+  }
+  return excess;
+}
 
 void VariantRuns::postpone(ScenarioPlan& plan, Delay delay) const {
   const auto shift = [delay](std::optional<Duration>& time) {
@@ -182,20 +225,18 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
   if (!run.complete || run.expectations.size() != result_.expectations.size()) {
     return {};
   }
-  std::vector<double> excess = collected(run.expectations, excess_over);
+  std::vector<double> excess = excess_in(run);
   return {std::move(excess), summary_of(std::move(run))};
 }
 
 Observation VariantRuns::screen_base() {
   while (true) {
-    Observation seen =
-        std::cmp_equal(replications_, result_.replications)
-            ? Observation{collected(result_.expectations, excess_over), summary_of(result_)}
-            : screen({});
+    Observation seen = std::cmp_equal(replications_, result_.replications)
+                           ? Observation{excess_in(result_), summary_of(result_)}
+                           : screen({});
     bool agrees = !seen.excess.empty();
     for (std::size_t index = 0; index < seen.excess.size(); ++index) {
-      agrees = agrees &&
-               (seen.excess[index] > 1 || result_.expectations[index].verdict != Verdict::kMissed);
+      agrees = agrees && (seen.excess[index] > 1 || !is_goal(index));
     }
     if (agrees || std::cmp_equal(replications_, result_.replications)) {
       return seen;
@@ -225,8 +266,7 @@ Observation VariantRuns::observe_at_cut_over(const std::vector<std::string>& set
 Observation VariantRuns::confirm(const std::vector<std::string>& settings) {
   Observation seen = observe(settings, true);
   for (std::size_t index = 0; index < seen.excess.size(); ++index) {
-    if (result_.expectations[index].verdict == Verdict::kMissed &&
-        seen.run->expectations[index].verdict != Verdict::kMet) {
+    if (is_goal(index) && seen.run->expectations[index].verdict != Verdict::kMet) {
       seen.excess[index] += 2;
     }
   }
@@ -234,7 +274,7 @@ Observation VariantRuns::confirm(const std::vector<std::string>& settings) {
     const Observation later = delay.spares_planned_changes ? observe_at_cut_over(settings, delay)
                                                            : observe(settings, false, delay);
     for (std::size_t index = 0; index < later.excess.size(); ++index) {
-      if (result_.expectations[index].verdict == Verdict::kMissed && later.excess[index] > 1) {
+      if (is_goal(index) && later.excess[index] > 1) {
         seen.excess[index] = std::max(seen.excess[index], later.excess[index]);
       }
     }

@@ -9,12 +9,16 @@
 
 namespace napkin::planning {
 
+/// The indices of the missed objectives. Without any, those that are missed later; or all of them,
+/// if an overload is the only flaw.
+[[nodiscard]] Experiments::Goals objectives_to_mend(const RunResult& result);
+
 /// Runs variants of a scenario as `check` would, with its own timeline and length.
 class VariantRuns {
  public:
   /// `result` is that of the scenario. All arguments must outlive it.
   VariantRuns(const LoadRequest& scenario, const Runner& runner, const RunResult& result)
-      : scenario_(scenario), runner_(runner), result_(result) {}
+      : scenario_(scenario), runner_(runner), result_(result), goals_(objectives_to_mend(result)) {}
 
   /// Throws ScenarioError.
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
@@ -40,6 +44,8 @@ class VariantRuns {
     bool spares_planned_changes;
   };
 
+  [[nodiscard]] bool is_goal(std::size_t objective) const;
+  [[nodiscard]] std::vector<double> excess_in(const RunResult& run) const;
   void postpone(ScenarioPlan& plan, Delay delay) const;
   [[nodiscard]] Observation observe(const std::vector<std::string>& settings,
                                     bool confirms,
@@ -53,6 +59,7 @@ class VariantRuns {
   const LoadRequest& scenario_;
   const Runner& runner_;
   const RunResult& result_;
+  Experiments::Goals goals_;
   std::uint32_t replications_ = 1;
   std::uint64_t later_events_ = 0;
   SearchEffort effort_;

@@ -11,6 +11,7 @@
 #include "planning/remedies/suspects.h"
 #include "planning/remedies/variant_runs.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 #include "sim/model/levers.h"
 
 namespace napkin::planning {
@@ -115,17 +116,12 @@ Weaknesses find_weaknesses(const LoadRequest& scenario,
                            const RunResult& result) {
   Weaknesses found;
   VariantRuns runs(scenario, runner, result);
-  Experiments::Goals missed;
-  for (std::size_t index = 0; index < result.expectations.size(); ++index) {
-    if (result.expectations[index].verdict == Verdict::kMissed) {
-      missed.push_back(index);
-    }
-  }
-  const auto is_met = [](const ExpectationResult& one) { return one.verdict == Verdict::kMet; };
+  const Experiments::Goals missed = objectives_to_mend(result);
   try {
     if (!missed.empty()) {
       find_remedies(runs, runner, result, missed, found);
-    } else if (!result.expectations.empty() && std::ranges::all_of(result.expectations, is_met)) {
+    } else if (!result.expectations.empty() &&
+               verdict_of(result, Standard::kCheck) == Verdict::kMet) {
       find_cliffs(runs, result, found);
     }
   } catch (const SearchStopped& stop) {

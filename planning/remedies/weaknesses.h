@@ -28,7 +28,7 @@ struct Weaknesses : Advice {
   std::string stop_reason{};
 };
 
-/// Looks for remedies if `result` misses an objective, and for cliffs if it meets all of them.
+/// Looks for remedies if `result` has objectives to mend, and for cliffs if it passes.
 [[nodiscard]] Weaknesses find_weaknesses(const LoadRequest& scenario,
                                          const Runner& runner,
                                          const RunResult& result);

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "reports/answer.h"
+#include "reports/bottleneck_text.h"
 #include "reports/cause_json.h"
 #include "reports/cause_text.h"
 #include "reports/notice_text.h"
@@ -20,6 +21,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/terminal_text.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
@@ -69,7 +71,7 @@ std::vector<const Remedy*> best_for(const Group& group, const std::vector<Remedy
 }
 
 bool is_a_miss(const ExplainedObjective& one) {
-  return one.cause.objective && one.objective.verdict == Verdict::kMissed;
+  return one.is_to_mend || (one.cause.objective && one.objective.verdict == Verdict::kMissed);
 }
 
 /// A checker describes its first wrong answer in a notice. A cold start has one, too.
@@ -93,6 +95,8 @@ std::vector<std::string> facts_of(const RunResult& result, const ExplainedObject
   if (const std::string cause = cause_text(result, one.cause, false);
       !cause.empty() || !is_a_miss(one)) {
     lines.push_back(cause.empty() ? "No traced request shows the cause." : cause);
+  } else if (!result.overloads.empty() && one.objective.verdict != Verdict::kMissed) {
+    lines.push_back(bottleneck_text(result, nullptr));
   }
   for (const bool ends_harm : {true, false}) {
     for (const CauseTrial& trial : one.trials) {
@@ -257,6 +261,20 @@ std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
   return lines;
 }
 
+std::string heading_of(const planning::WhyReport& report, const ExplainedObjective& one) {
+  const char* const word = !one.cause.objective                        ? "FAILURES"
+                           : one.objective.verdict == Verdict::kMissed ? "MISSED"
+                           : one.is_to_mend                            ? "AT RISK"
+                                                                       : "EXPECTED";
+  return fmt::format("{} {}: {}{}",
+                     word,
+                     one.objective.text,
+                     measured_text(one.objective),
+                     report.written ? " in the longer run"
+                     : one.is_to_mend && one.objective.verdict != Verdict::kMissed ? " so far"
+                                                                                   : "");
+}
+
 /// Objectives with the same best remedy share their explanation.
 std::vector<Group> groups_of(const planning::WhyReport& report) {
   const auto key_of = [&report](const ExplainedObjective* one) {
@@ -285,24 +303,20 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
   if (!report.stop_reason.empty()) {
     say(stopped_text(report.stop_reason));
   }
-  // A later miss matters more than the failures that the written run explains.
-  const bool is_untested =
-      std::ranges::any_of(report.result.expectations,
-                          [](const ExpectationResult& one) { return one.invalid.has_value(); });
-  const bool leads_with_verdict =
-      is_untested && !report.explained.empty() && std::ranges::none_of(report.explained, is_a_miss);
-  if (leads_with_verdict) {
-    const Answer answer = answer_of(report.result);
+  // A later miss or an overload matters more than the failures that the written run explains.
+  const RunResult& asked = report.asked();
+  const bool is_untested = std::ranges::any_of(
+      asked.expectations, [](const ExpectationResult& one) { return one.invalid.has_value(); });
+  const bool is_refused = is_untested || std::ranges::any_of(report.explained, is_a_miss);
+  if (is_refused && !report.explained.empty() &&
+      verdict_of(asked, Standard::kCheck) == Verdict::kInconclusive) {
+    const Answer answer = answer_of(asked);
     say(fmt::format("{} {}", answer.word, answer.headline));
   }
   for (const auto& group : groups_of(report)) {
     text += text.empty() ? "" : "\n";
-    for (const ExplainedObjective* const one : group) {
-      const char* const word = !one->cause.objective ? "FAILURES"
-                               : is_a_miss(*one)     ? "MISSED"
-                                                     : "EXPECTED";
-      say(fmt::format("{} {}: {}", word, one->objective.text, measured_text(one->objective)));
-    }
+    std::ranges::for_each(
+        collected(group, [&](const auto* one) { return heading_of(report, *one); }), say);
     list(facts_of(report.result, *group.front()));
     list(further_causes(report, group));
     list(experiments_of(report, group));
@@ -364,9 +378,10 @@ Json why_json(const planning::WhyReport& report) {
   return Json::Object{{"cliffs", collected(found.cliffs, cliff)},
                       {"events", found.effort.events + report.events_of_facts},
                       {"events_to_first", found.events_to_first},
-                      {"events_of_verdict", report.result.events},
+                      {"events_of_verdict", report.asked().events},
+                      {"longer_run", report.longer},
                       {"explained", collected(report.explained, explained)},
-                      {"notices", notices_json(report.result.notices)},
+                      {"notices", notices_json(report.asked().notices)},
                       {"schema_version", 1},
                       {"stop_reason", report.stop_reason},
                       {"untried", static_cast<std::uint64_t>(found.untried)},

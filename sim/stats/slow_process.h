@@ -36,6 +36,7 @@ enum class PhaseType : std::uint8_t {
   kBacklogGrows,     ///< A resource is so busy that only a long run shows whether it keeps up.
   kOwnAlgorithm,     ///< A user's algorithm may act at any time.
   kScriptThreshold,  ///< A counter or the clock reaches a number of a script.
+  kDayPeak,          ///< The run has only a part of a day, and a part lacks capacity in the rest.
   kOverload,         ///< The arithmetic finds too little capacity.
 };
 
@@ -102,6 +103,7 @@ class SlowProcesses {
 struct LaterRun {
   Time until{0};  ///< The end of the last stretch; 0 if there was no such run.
   std::uint64_t events = 0;
+  std::vector<std::string> settings_of_miss{};  ///< for a run that has its first miss; may be empty
 
   friend bool operator==(const LaterRun&, const LaterRun&) = default;
 };

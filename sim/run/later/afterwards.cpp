@@ -146,6 +146,9 @@ void judge_afterwards(const ScenarioPlan& plan,
   for (const LaterMiss& miss : course.misses) {
     withhold(notice_of_miss(plan, result, miss), result.expectations[miss.objective], result);
   }
+  if (!course.misses.empty()) {
+    result.later_run.settings_of_miss = settings_that_show(course.misses.front());
+  }
   if (options.run_later_servers &&
       find_in(course.unreached, PhaseType::kChangeEnds, &SlowProcess::type) != nullptr) {
     test_later_servers(plan, options.run_later_servers, result);

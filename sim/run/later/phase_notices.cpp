@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -66,6 +67,7 @@ constexpr PhaseWords kPhaseWords[] = {
     {PhaseType::kOwnAlgorithm, "the algorithm of {subject} may have changed its behaviour"},
     {PhaseType::kScriptThreshold,
      "a counter or timer in the script of {subject} may reach {detail} after {time}"},
+    {PhaseType::kDayPeak, "the load of the day {detail} after {time}"},
     {PhaseType::kOverload, "the steady state has too little capacity ({detail})"},
 };
 static_assert(std::size(kPhaseWords) == static_cast<std::size_t>(PhaseType::kOverload) + 1);
@@ -111,15 +113,29 @@ std::string figure_text(const Measure& measure, const ExpectationResult& then) {
       then.measure.target);
 }
 
+std::string duration_text(const LaterMiss& miss) {
+  const bool is_in_hours = miss.until > kLongRun && !miss.since;
+  return option_text(is_in_hours ? std::chrono::ceil<std::chrono::hours>(miss.until) : miss.until);
+}
+
 }  // namespace
+
+std::vector<std::string> settings_that_show(const LaterMiss& miss) {
+  std::vector<std::string> settings{"run.duration=" + duration_text(miss)};
+  if (miss.since) {
+    settings.push_back("run.warm_up=" + option_text(*miss.since));
+  }
+  if (miss.has_skipped) {
+    settings.emplace_back("run.skip_quiet=true");
+  }
+  return settings;
+}
 
 Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const LaterMiss& miss) {
   const Expectation& objective = plan.expectations.at(miss.objective);
   std::vector<NoticeValue> values =
       miss.cause ? values_of_phase(*miss.cause) : std::vector<NoticeValue>();
-  const bool is_in_hours = miss.until > kLongRun && !miss.since;
-  const std::string until =
-      option_text(is_in_hours ? std::chrono::ceil<std::chrono::hours>(miss.until) : miss.until);
+  const std::string until = duration_text(miss);
   const std::string warm_up = miss.since ? "run.warm_up=" + option_text(*miss.since) : "";
   values.insert(values.end(),
                 {{"objective", objective.text},
@@ -134,9 +150,7 @@ Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const 
     values.emplace_back("value", *miss.then.value);
   }
   if (miss.then.verdict == Verdict::kMissed) {
-    values.emplace_back("settings",
-                        "run.duration=" + until + (miss.since ? " " + warm_up : "") +
-                            (miss.has_skipped ? " run.skip_quiet=true" : ""));
+    values.emplace_back("settings", fmt::format("{}", fmt::join(settings_that_show(miss), " ")));
   }
   std::string pattern = "it holds for the first {written}, but not for long: ";
   if (miss.cause) {

@@ -7,6 +7,9 @@
 
 namespace napkin {
 
+/// The overrides for a run that contains the miss: its duration, and what else it needs.
+[[nodiscard]] std::vector<std::string> settings_that_show(const LaterMiss& miss);
+
 /// Gives the time, the value and the cause of a miss, and the options that show it.
 [[nodiscard]] Notice notice_of_miss(const ScenarioPlan& plan,
                                     const RunResult& written,
