@@ -232,6 +232,7 @@ void Experiments::moderate(Remedy& remedy, std::size_t index) {
   Remedy::Change& change = remedy.changes[index];
   const std::vector<std::string> values = joined(change.candidate.values, change.candidate.further);
   auto high = static_cast<std::size_t>(std::ranges::find(values, change.value) - values.begin());
+  NAPKIN_ASSERT(high < values.size());
   const std::size_t first = high;
   for (std::size_t low = 0; low < high;) {
     // The values for a busy resource begin at its need, so the first one often works.
@@ -295,6 +296,7 @@ Remedy Experiments::with_margin(Remedy remedy) {
       return seen.excess[goal] <= kUseWithMargin;
     });
   };
+  NAPKIN_ASSERT(!remedy.changes.empty());
   Remedy safer = remedy;
   Remedy::Change& change = safer.changes.back();
   const std::vector<std::string> values = joined(change.candidate.values, change.candidate.further);
@@ -320,16 +322,19 @@ std::optional<Remedy> Experiments::finish(const Remedy& generous) {
     Remedy::Change& change = safer.changes[index];
     const std::vector<std::string> values =
         joined(change.candidate.values, change.candidate.further);
-    change.value = change.value == generous.changes[index].value
-                       ? change.value
-                       : *std::next(std::ranges::find(values, change.value));
+    if (change.value != generous.changes[index].value) {
+      const auto milder = std::ranges::find(values, change.value);
+      NAPKIN_ASSERT(values.end() - milder > 1);  // the generous value comes later
+      change.value = *std::next(milder);
+    }
   }
   std::optional<Remedy> best;
   for (const Remedy& proposal : {mild, safer, generous}) {
     if (!best || best->turned.size() < generous.turned.size()) {
       std::optional<Remedy> remedy = confirm(proposal);
-      best = !best || (remedy && remedy->turned.size() > best->turned.size()) ? std::move(remedy)
-                                                                              : std::move(best);
+      if (remedy && (!best || remedy->turned.size() > best->turned.size())) {
+        best = std::move(remedy);
+      }
     }
   }
   if (best) {

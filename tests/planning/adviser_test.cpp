@@ -71,6 +71,19 @@ struct FormulaBench {
   }
 };
 
+TEST(Experiments, KeepARemedyThatOtherSeedsConfirmForOnlyOneOfTwoObjectives) {
+  const auto run = std::make_shared<RunResult>();
+  Experiments experiments({.screen = [&run](const auto&) { return Observation{{0.5, 0.5}, run}; },
+                           .confirm = [&run](const auto&) { return Observation{{0.5, 2}, run}; },
+                           .suspects = {},
+                           .events = [] { return std::uint64_t{0}; }},
+                          {{2, 2}, run},
+                          {0, 1});
+  const Remedy remedy = experiments.try_alone(more_of("pool", 6)).value();
+  EXPECT_THAT(remedy.settings(), ElementsAre("pool=2"));
+  EXPECT_THAT(remedy.turned, ElementsAre(0));
+}
+
 TEST(Adviser, LeavesAMarginAndRanksTheFreeRemedyFirst) {
   FormulaBench bench{{more_of("cores", 6, KeyClass::kCapacity),
                       more_of("pool", 4),
