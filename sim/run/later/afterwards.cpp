@@ -44,8 +44,7 @@ bool is_worth_running_on(const RunResult& result) {
 }
 
 bool is_of_timeline(const SlowProcess& process) {
-  return is_of_fault(process) || process.type == PhaseType::kChangeEnds ||
-         process.type == PhaseType::kRepeatedEvent;
+  return is_of_written_event(process) || process.type == PhaseType::kRepeatedEvent;
 }
 
 void withhold(const Notice& notice, ExpectationResult& objective, RunResult& result) {

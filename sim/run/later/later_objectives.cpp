@@ -1,5 +1,8 @@
 #include "sim/run/later/later_objectives.h"
 
+#include <algorithm>
+
+#include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/run/intentions.h"
 
@@ -57,13 +60,25 @@ double allowance_of(const Expectation& objective) {
   return measure.info.pooling == Pooling::kRatio ? kOfOtherMeasures : 0;
 }
 
-bool is_of_fault(const SlowProcess& process) {
+bool is_of_written_event(const SlowProcess& process) {
   return process.type == PhaseType::kReaction || process.type == PhaseType::kFaultEnds ||
-         process.type == PhaseType::kAnswersExpire;
+         process.type == PhaseType::kAnswersExpire || process.type == PhaseType::kChangeEnds;
+}
+
+double usual_failures(const RunResult& result, const Measure& measure) {
+  const auto* const operation =
+      find_in(result.operations, measure.target.text(), &OperationResult::name);
+  const auto first = std::ranges::find_if(result.timeline, [](const TimelineEvent& event) {
+    return event.happened && !event.target.empty();
+  });
+  return operation == nullptr || first == result.timeline.end() || first->since <= 0s
+             ? 0
+             : static_cast<double>(operation->failures.total(Time{0}, first->since)) /
+                   to_seconds(first->since) / result.replications;
 }
 
 bool may_turn(const SlowProcess& process, const Expectation& objective, LaterUse use) {
-  if (use == LaterUse::kNone || (use == LaterUse::kFaultCount && !is_of_fault(process))) {
+  if (use == LaterUse::kNone || (use == LaterUse::kFaultCount && !is_of_written_event(process))) {
     return false;
   }
   if (process.type == PhaseType::kSlowRequests &&

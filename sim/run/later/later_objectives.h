@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "sim/measure/expectation.h"
+#include "sim/stats/run_result.h"
 #include "sim/stats/slow_process.h"
 
 namespace napkin {
@@ -14,7 +15,7 @@ enum class LaterUse : std::uint8_t {
   kShare,       ///< A percentile, a share or a mean must also hold in the later state.
   kLevel,       ///< A level must keep its limit at every moment.
   kNever,       ///< A count of harm must stay 0.
-  kFaultCount,  ///< A count of failures or losses includes the rest of a fault.
+  kFaultCount,  ///< A count of failures or losses includes the rest of a fault or a change.
 };
 
 /// `is_steady` says that the load and the system have no planned changes.
@@ -23,8 +24,11 @@ enum class LaterUse : std::uint8_t {
 /// The share of the requests that the objective lets suffer.
 [[nodiscard]] double allowance_of(const Expectation& objective);
 
-/// True for the phases that belong to a fault of the timeline.
-[[nodiscard]] bool is_of_fault(const SlowProcess& process);
+/// True for the phases that belong to a fault or a change that began in the written run.
+[[nodiscard]] bool is_of_written_event(const SlowProcess& process);
+
+/// The failures a second that the operation of a measure had before the first event of a run.
+[[nodiscard]] double usual_failures(const RunResult& result, const Measure& measure);
 
 /// False if the end state of the process cannot break the objective.
 [[nodiscard]] bool may_turn(const SlowProcess& process, const Expectation& objective, LaterUse use);

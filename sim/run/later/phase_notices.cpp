@@ -198,7 +198,9 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
     clause = process.is_open_ended ? "\"{detail}\" has not ended" : clause;
     hint = process.is_open_ended ? "" : "; napkin plan --move tests its cut-over";
     if (!process.objective.empty()) {
-      clause = "the new replica of {subject} never catches up with the writes";
+      clause = process.is_open_ended
+                   ? "the new replica of {subject} never catches up with the writes"
+                   : clause + ", and requests fail meanwhile";
     }
     if (event != nullptr && !event->outcome.reason.empty()) {
       values.emplace_back("reason", event->outcome.reason);

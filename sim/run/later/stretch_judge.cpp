@@ -127,17 +127,10 @@ std::optional<LaterMiss> StretchJudge::miss_in(const RunResult& stretch,
   return std::nullopt;
 }
 
-/// The failures that the system also has without a fault count only within the written run.
+/// The failures that the system also has without any event count only within the written run.
 bool StretchJudge::exceeds_count(const RunResult& stretch, const Watched& watched) const {
   const Expectation& objective = plan_.expectations[watched.index];
-  double usual = 0;
-  const auto* const operation =
-      find_in(written_.operations, objective.measure.target.text(), &OperationResult::name);
-  const auto fault = std::ranges::find_if(written_.timeline, &TimelineEvent::is_fault);
-  if (operation != nullptr && fault != written_.timeline.end() && fault->since > 0s) {
-    usual = static_cast<double>(operation->failures.total(Time{0}, fault->since)) /
-            to_seconds(fault->since) / written_.replications;
-  }
+  const double usual = usual_failures(written_, objective.measure);
   const double added = stretch.expectations.at(watched.whole).value.value_or(0) -
                        watched.at_written_end -
                        usual * to_seconds(stretch.duration - written_.duration);
@@ -183,7 +176,7 @@ void StretchJudge::note_followed(const SlowProcess& process, Time counts_until) 
     same->next_phase = process.next_phase;
     same->is_open_ended = process.is_open_ended;
   }
-  if (is_of_fault(process)) {
+  if (is_of_written_event(process)) {
     counts_until_ = std::max(counts_until_, counts_until);
   }
 }

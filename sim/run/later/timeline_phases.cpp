@@ -7,6 +7,7 @@
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
 #include "sim/run/causes/resource_chain.h"
+#include "sim/run/later/later_objectives.h"
 #include "sim/run/later/pending_phases.h"
 #include "sim/run/later/system_timers.h"
 
@@ -26,9 +27,55 @@ void add_lag_of_new_replica(const RunResult& result, SlowProcess change, SlowPro
   }
 }
 
+/// The objectives that count failures or losses, and so include the rest of a change.
+std::vector<std::size_t> counting_objectives(const ScenarioPlan& plan, const RunResult& result) {
+  std::vector<std::size_t> indices;
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const LaterUse use = later_use_of(plan.expectations[index], result.steady);
+    if (use == LaterUse::kFaultCount || use == LaterUse::kNever) {
+      indices.push_back(index);
+    }
+  }
+  return indices;
+}
+
+/// If requests still fail in the second half of a change so far, they go on failing until its end.
+void add_rest_of_failures(const ScenarioPlan& plan,
+                          const RunResult& result,
+                          const TimelineEvent& event,
+                          SlowProcess change,
+                          SlowProcesses& all) {
+  constexpr double kFailuresMin = 10;  // fewer give no rate
+  const Time middle = event.since + (result.duration - event.since) / 2;
+  const double seconds = to_seconds(result.duration - middle);
+  for (const std::size_t index : counting_objectives(plan, result)) {
+    const Expectation& objective = plan.expectations[index];
+    const auto* const operation =
+        find_in(result.operations, objective.measure.target.text(), &OperationResult::name);
+    if (objective.measure.function != "failed" || operation == nullptr || change.is_open_ended) {
+      continue;
+    }
+    const double usual = usual_failures(result, objective.measure) * seconds;
+    const double more = static_cast<double>(operation->failures.total(middle, result.duration)) /
+                            result.replications -
+                        usual;
+    if (more >= std::max(kFailuresMin, usual) &&
+        result.expectations.at(index).value.value_or(0) +
+                more / seconds * to_seconds(change.next_phase - result.duration) >
+            objective.limit.value) {
+      change.harm_least = 1;
+      change.is_likely_harmless = false;
+      change.objective = objective.text;
+      all.add(change);
+    }
+  }
+}
+
 /// A change without a forecast is looked at again when it is twice as old. That a copy of a replica
 /// goes on says nothing against the objectives, because its run has measured the copy.
-void add_change(const RunResult& result, const TimelineEvent& event, SlowProcesses& all) {
+SlowProcess rest_of_change(const RunResult& result,
+                           const TimelineEvent& event,
+                           SlowProcesses& all) {
   SlowProcess change{
       .type = PhaseType::kChangeEnds,
       .subject = event.components.empty() ? event.target : *event.components.begin(),
@@ -53,7 +100,33 @@ void add_change(const RunResult& result, const TimelineEvent& event, SlowProcess
       }
     }
   }
+  return change;
+}
+
+void add_change(const ScenarioPlan& plan,
+                const RunResult& result,
+                const TimelineEvent& event,
+                SlowProcesses& all) {
+  SlowProcess change = rest_of_change(result, event, all);
+  add_rest_of_failures(plan, result, event, change, all);
   all.add(std::move(change));
+}
+
+/// Shares are judged over whole periods of a repeated change. A count includes only the rest of the
+/// change that the written run has begun.
+void add_rest_of_repetition(const ScenarioPlan& plan,
+                            const RunResult& result,
+                            const TimelineEvent& event,
+                            SlowProcesses& all) {
+  if (event.outcome.state != EventState::kUnderWay || event.since >= plan.keys.run.duration) {
+    return;
+  }
+  for (const std::size_t index : counting_objectives(plan, result)) {
+    SlowProcess change = rest_of_change(result, event, all);
+    change.is_likely_harmless = true;
+    change.objective = plan.expectations[index].text;
+    all.add(std::move(change));
+  }
 }
 
 /// The last decision about what an event has hit; its start if there was none.
@@ -163,7 +236,7 @@ void add_planned(const SystemModel& model,
                  const TimelineEvent& event,
                  SlowProcesses& all) {
   if (event.outcome.state == EventState::kUnderWay) {
-    add_change(result, event, all);
+    add_change(model.plan(), result, event, all);
   } else if (event.until.value_or(kTimeMax) > result.duration) {
     Time stopped{0};
     for (const ComponentModel& one : model.components()) {
@@ -203,6 +276,7 @@ void add_timeline_phases(const ScenarioPlan& plan, const RunResult& result, Slow
                .period = *when.every,
                .is_likely_harmless = true,
                .detail = entry.describe()});
+      add_rest_of_repetition(plan, result, event, all);
     } else if (event.verb.is_planned) {
       add_planned(model, result, event, all);
     } else if (!when.mtbf) {
