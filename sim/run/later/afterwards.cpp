@@ -152,7 +152,8 @@ void judge_afterwards(const ScenarioPlan& plan,
       find_in(course.unreached, PhaseType::kChangeEnds, &SlowProcess::type) != nullptr) {
     test_later_servers(plan, options.run_later_servers, result);
   }
-  judge_unreached(plan, tested, std::move(course.unreached), result);
+  judge_unreached(
+      plan, tested, joined(std::move(course.unreached), phases_of_day(plan, result)), result);
   if (result.notices.find(NoticeCode::kLaterOverload) != nullptr ||
       result.notices.find(NoticeCode::kLaterPhase) != nullptr ||
       result.notices.find(NoticeCode::kFadingCache) != nullptr) {

@@ -35,6 +35,11 @@ void add_calculated_overloads(const ScenarioPlan& plan,
                               const RunResult& result,
                               SlowProcesses& all);
 
+/// If the run has only a part of a day: the parts that arithmetic finds overloaded in the rest, and
+/// the quotas that whole days spend. No later run reaches these phases, because its load stays.
+[[nodiscard]] std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan,
+                                                     const RunResult& result);
+
 /// Adds the times at which the users' own algorithms may begin to act differently.
 void add_script_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all);
 

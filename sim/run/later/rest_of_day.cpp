@@ -1,0 +1,137 @@
+// A daily load repeats, so an objective without an end also speaks of the hours that a run lacks.
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/steady_loads.h"
+#include "sim/model/system_model.h"
+#include "sim/run/intentions.h"
+#include "sim/run/later/pending_phases.h"
+
+namespace napkin {
+
+namespace {
+
+/// The steady state at one time of the day.
+struct DaySample {
+  Time at{0};
+  double requests = 0;  // of the users, per second
+  std::vector<ResourceForecast> overloads{};
+};
+
+/// The resources that certainly get more than they can do, also with the largest fleet that an
+/// autoscaler allows.
+std::vector<ResourceForecast> certain_overloads(const Traffic& traffic) {
+  std::vector<ResourceForecast> loads = steady_loads(traffic).known;
+  for (ResourceForecast& one : loads) {
+    const Control* const scaler =
+        one.servers ? autoscaler_of(traffic.plan(), one.part->name) : nullptr;
+    if (scaler != nullptr && one.resource == "cores") {
+      one.load = one.servers->busy_instances() / scaler->to;
+      one.bound = one.servers->work_bound;
+    }
+  }
+  std::erase_if(loads, [](const ResourceForecast& one) {
+    return one.load <= 1 || one.bound.may_be_less || one.part == nullptr;
+  });
+  return loads;
+}
+
+std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
+                                      const FleetSizes& sizes,
+                                      Duration day) {
+  constexpr std::int64_t kSamples = 48;
+  std::vector<DaySample> samples;
+  std::vector<Time> times;
+  for (std::int64_t index = 0; index < kSamples; ++index) {
+    times.push_back(day / kSamples * index);
+  }
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (const auto& load = part.plan.profile.load; load && load->day > 0s) {
+      add_once(times, load->peak_at);
+    }
+  }
+  std::ranges::sort(times);
+  for (const Time now : times) {
+    const Traffic traffic(plan, [now](const LoadShape& load, const Profile::Source& source) {
+      return rate_without_spikes(load, source, now);
+    });
+    DaySample& sample =
+        samples.emplace_back(DaySample{now, 0, certain_overloads(traffic.with_sizes(sizes))});
+    for (const Traffic::Source& source : traffic.sources()) {
+      sample.requests += source.per_second;
+    }
+  }
+  return samples;
+}
+
+/// The time for which a limit saves what it leaves unused; 0 for any other resource.
+Duration saving_time_of(const ResourceForecast& resource) {
+  const auto* const limit =
+      find_in(resource.part->plan.profile.limits, resource.resource, &Profile::Limit::name);
+  return limit == nullptr ? Duration{0} : limit->saves_for;
+}
+
+/// A backlog harms all requests. A limiter harms those that it rejects in the course of the day.
+/// Nothing if the run itself has had the overload, or if the peaks of its users do not coincide.
+std::optional<SlowProcess> overload_in_rest(const ResourceForecast& resource,
+                                            const std::vector<DaySample>& samples,
+                                            Time end_of_run) {
+  std::optional<Time> first;
+  double requests = 0;
+  double excess = 0;
+  for (const DaySample& sample : samples) {
+    requests += sample.requests;
+    if (const auto* const own = find_in(sample.overloads, resource.name, &ResourceForecast::name)) {
+      first = first.value_or(sample.at);
+      excess += sample.requests * (1 - 1 / own->load);
+    }
+  }
+  if (!first || *first <= end_of_run) {
+    return std::nullopt;
+  }
+  return SlowProcess{.next_phase = *first,
+                     .harm_least = resource.rejects ? excess / requests : 1,
+                     .detail = "overloads " + resource.name};
+}
+
+}  // namespace
+
+std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult& result) {
+  Duration day{0};
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
+  }
+  if (day <= result.duration || expects_overload(plan)) {
+    return {};
+  }
+  const FleetSizes sizes =
+      plan.keys.timeline.empty() ? FleetSizes() : sizes_after_timeline(SystemModel(plan));
+  std::vector<DaySample> samples;
+  std::vector<SlowProcess> phases;
+  for (const ResourceForecast& one : certain_overloads(Traffic::at_peak(plan).with_sizes(sizes))) {
+    std::optional<SlowProcess> phase;
+    if (const Duration saves_for = saving_time_of(one); saves_for >= day) {
+      phase = {.next_phase = time_after(Time{0}, to_seconds(saves_for) / one.load),
+               .harm_least = 1 - 1 / one.load,
+               .detail = "spends the allowance of " + one.part->name};
+    } else {
+      if (samples.empty()) {
+        samples = samples_of_day(plan, sizes, day);
+      }
+      phase = overload_in_rest(one, samples, result.duration);
+    }
+    if (phase) {
+      phase->type = PhaseType::kDayPeak;
+      phase->subject = one.part->name;
+      phase->is_likely_harmless = true;  // the run already has a doubt about its later peak
+      phases.push_back(std::move(*phase));
+    }
+  }
+  return phases;
+}
+
+}  // namespace napkin
