@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "sim/base/ranges.h"
@@ -22,26 +24,78 @@ struct DaySample {
   std::vector<ResourceForecast> overloads{};
 };
 
+using PartNames = std::set<std::string>;
+
+Traffic traffic_at(const ScenarioPlan& plan, Time now) {
+  return Traffic(plan, [now](const LoadShape& load, const Profile::Source& source) {
+    return rate_without_spikes(load, source, now);
+  });
+}
+
+double requests_of_sources(const Traffic& traffic) {
+  double requests = 0;
+  for (const Traffic::Source& source : traffic.sources()) {
+    requests += source.per_second;
+  }
+  return requests;
+}
+
+/// Behind a limiter, a load is only an upper bound. These parts have reached their bound in the
+/// run. Empty if the misses of a cache are a bound too, because they may fall with the load.
+PartNames parts_at_their_bound(const ScenarioPlan& plan, const RunResult& result) {
+  constexpr double kNearlyAll = 0.95;
+  const Traffic traffic = traffic_at(plan, result.duration);
+  double of_users = 0;
+  for (const OperationResult& operation : result.operations) {
+    of_users += operation.in_background ? 0 : static_cast<double>(operation.tally.arrived);
+  }
+  PartNames names;
+  if (std::ranges::any_of(traffic.caches(),
+                          [](const auto& one) { return one.bound.may_be_less; })) {
+    return names;
+  }
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    double most = 0;
+    for (const Traffic::Operation& operation : traffic.operations_of(part)) {
+      most += of_users * operation.requests / requests_of_sources(traffic);
+    }
+    const auto* const own = find_in(result.components, part.name, &ComponentResult::name);
+    if (own != nullptr && static_cast<double>(own->calls_to_it().arrived) > kNearlyAll * most) {
+      names.insert(part.name);
+    }
+  }
+  return names;
+}
+
 /// The resources that certainly get more than they can do, also with the largest fleet that an
-/// autoscaler allows.
-std::vector<ResourceForecast> certain_overloads(const Traffic& traffic) {
+/// autoscaler allows. A part `at_bound` gets at least the share that the fullest limiter passes.
+std::vector<ResourceForecast> certain_overloads(const Traffic& traffic, const PartNames& at_bound) {
   std::vector<ResourceForecast> loads = steady_loads(traffic).known;
+  std::erase_if(loads, [](const ResourceForecast& one) { return one.part == nullptr; });
+  double fullest_limiter = 1;
+  for (const ResourceForecast& one : loads) {
+    fullest_limiter = std::max(fullest_limiter, one.rejects ? one.load : 0);
+  }
   for (ResourceForecast& one : loads) {
-    const Control* const scaler =
-        one.servers ? autoscaler_of(traffic.plan(), one.part->name) : nullptr;
-    if (scaler != nullptr && one.resource == "cores") {
+    const Control* const scaler = autoscaler_of(traffic.plan(), one.part->name);
+    if (scaler != nullptr && one.servers && one.resource == "cores") {
       one.load = one.servers->busy_instances() / scaler->to;
       one.bound = one.servers->work_bound;
     }
+    const bool has_own_bound = scaler != nullptr ? !one.servers : one.bound.may_be_more;
+    if (one.bound.may_be_less && !has_own_bound && at_bound.contains(one.part->name)) {
+      one.load /= fullest_limiter;
+      one.bound.may_be_less = false;
+    }
   }
-  std::erase_if(loads, [](const ResourceForecast& one) {
-    return one.load <= 1 || one.bound.may_be_less || one.part == nullptr;
-  });
+  std::erase_if(loads,
+                [](const ResourceForecast& one) { return one.load <= 1 || one.bound.may_be_less; });
   return loads;
 }
 
 std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
                                       const FleetSizes& sizes,
+                                      const PartNames& at_bound,
                                       Duration day) {
   constexpr std::int64_t kSamples = 48;
   std::vector<DaySample> samples;
@@ -56,14 +110,8 @@ std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
   }
   std::ranges::sort(times);
   for (const Time now : times) {
-    const Traffic traffic(plan, [now](const LoadShape& load, const Profile::Source& source) {
-      return rate_without_spikes(load, source, now);
-    });
-    DaySample& sample =
-        samples.emplace_back(DaySample{now, 0, certain_overloads(traffic.with_sizes(sizes))});
-    for (const Traffic::Source& source : traffic.sources()) {
-      sample.requests += source.per_second;
-    }
+    const Traffic traffic = traffic_at(plan, now).with_sizes(sizes);
+    samples.push_back({now, requests_of_sources(traffic), certain_overloads(traffic, at_bound)});
   }
   return samples;
 }
@@ -110,9 +158,11 @@ std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult
   }
   const FleetSizes sizes =
       plan.keys.timeline.empty() ? FleetSizes() : sizes_after_timeline(SystemModel(plan));
+  const PartNames at_bound = parts_at_their_bound(plan, result);
   std::vector<DaySample> samples;
   std::vector<SlowProcess> phases;
-  for (const ResourceForecast& one : certain_overloads(Traffic::at_peak(plan).with_sizes(sizes))) {
+  for (const ResourceForecast& one :
+       certain_overloads(Traffic::at_peak(plan).with_sizes(sizes), at_bound)) {
     std::optional<SlowProcess> phase;
     if (const Duration saves_for = saving_time_of(one); saves_for >= day) {
       phase = {.next_phase = time_after(Time{0}, to_seconds(saves_for) / one.load),
@@ -120,7 +170,7 @@ std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult
                .detail = "spends the allowance of " + one.part->name};
     } else {
       if (samples.empty()) {
-        samples = samples_of_day(plan, sizes, day);
+        samples = samples_of_day(plan, sizes, at_bound, day);
       }
       phase = overload_in_rest(one, samples, result.duration);
     }
