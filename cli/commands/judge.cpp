@@ -33,7 +33,7 @@ namespace {
 
 constexpr const char* kJudgeFooter =
     "Status: 0 all rounds are passed; 1 a round is lost; 2 a mistake in a file; 3 a\n"
-    "round is too close to decide; 4 stopped by a budget; 5 an audit failed.\n"
+    "round is undecided; 4 stopped by a budget; 5 an audit failed.\n"
     "To begin a design: napkin init mine --question shortener";
 
 /// Arguments of `napkin judge`.

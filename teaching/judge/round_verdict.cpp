@@ -17,13 +17,14 @@ struct RunVerdict {
   RoundFlaw flaw = RoundFlaw::kStopped;
   const ExpectationResult* objective = nullptr;
   const NamedValue* unseen_loss = nullptr;
+  bool is_defect = false;
 
   /// Larger for the run that says more about the round. Lost runs keep their order.
   [[nodiscard]] std::tuple<int, double> weight() const {
     if (verdict == Verdict::kMet) {
       return {unseen_loss == nullptr ? -1 : 0, used_of_limit(*objective).value_or(0)};
     }
-    return {verdict == Verdict::kMissed ? 3 : flaw == RoundFlaw::kStopped ? 2 : 1, 0};
+    return {verdict == Verdict::kMissed ? 3 : flaw == RoundFlaw::kStopped || is_defect ? 2 : 1, 0};
   }
 };
 
@@ -64,6 +65,10 @@ RunVerdict verdict_of_run(const RoundRun& run, bool is_outage) {
     return {};
   }
   const RunResult& result = *run.result;
+  if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {  // its figures prove nothing
+    return {
+        Verdict::kInconclusive, RoundFlaw::kObjective, by_urgency(result).front(), nullptr, true};
+  }
   if (run.tries > kTriesMax) {
     return {Verdict::kMissed, RoundFlaw::kStorm, by_urgency(result).front()};
   }
