@@ -62,15 +62,6 @@ bool has_daily_load(const ScenarioPlan& plan) {
   });
 }
 
-bool has_curve_of_load(const ScenarioPlan& plan) {
-  return std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
-    const std::optional<LoadShape>& load = part.plan.profile.load;
-    return load && std::ranges::any_of(load->curve, [&load](const LoadShape::Point& one) {
-             return one.rate != load->curve.front().rate;
-           });
-  });
-}
-
 double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part) {
   double sum = 0;
   for (const Traffic::Operation& operation : traffic.operations()) {

@@ -24,9 +24,6 @@ namespace napkin::planning {
 
 [[nodiscard]] bool has_daily_load(const ScenarioPlan& plan);
 
-/// True if the rate of some users follows a day, a ramp or another curve.
-[[nodiscard]] bool has_curve_of_load(const ScenarioPlan& plan);
-
 /// The requests per second of a part; of all parts if it is null.
 [[nodiscard]] double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part = nullptr);
 

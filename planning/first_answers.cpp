@@ -21,19 +21,22 @@ std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan) {
   return busiest;
 }
 
-std::optional<FullLoad> full_load(const Trials& trials, const LoadParameter& parameter) {
+std::optional<FullLoad> full_load(const Trials& trials,
+                                  const LoadParameter& parameter,
+                                  const std::vector<SystemState>& states) {
   const ScenarioPlan plan = trials.whole_plan();
-  const std::vector<FullResource> first = first_full(Traffic::at_peak(plan), 1);
-  if (first.empty()) {
+  const std::optional<FullInState> first = first_full_in(Traffic::at_peak(plan), states);
+  if (!first) {
     return std::nullopt;
   }
-  FullLoad full{first.front().resource.name, first.front().times * parameter.value()};
+  FullLoad full{
+      first->full.resource.name, first->full.times * parameter.value(), first->state.name};
   try {
     const ScenarioPlan at_full =
         trials.whole_plan(parameter.settings(parameter.at_least(full.load)));
     const double times =
         requests_of(Traffic::at_peak(at_full)) / requests_of(Traffic::at_peak(plan));
-    if (times < first.front().times / 2 || times > 2 * first.front().times) {
+    if (times < first->full.times / 2 || times > 2 * first->full.times) {
       return std::nullopt;
     }
   } catch (const ScenarioError&) {

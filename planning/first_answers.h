@@ -8,18 +8,21 @@
 #include "planning/judgement.h"
 #include "planning/trials.h"
 #include "sim/model/load_parameter.h"
+#include "sim/model/states.h"
 
 namespace napkin::planning {
 
 struct FullLoad {
   std::string resource;
   double load = 0;
+  std::string state{};  ///< "without web[0]"; may be empty
 };
 
-/// The value of the parameter at which the first resource is full by arithmetic. Nothing if the
-/// work does not follow the parameter, or only a run shows it.
+/// The value of the parameter at which the first resource is full in any of the `states`, by
+/// arithmetic. Nothing if the work does not follow the parameter, or only a run shows it.
 [[nodiscard]] std::optional<FullLoad> full_load(const Trials& trials,
-                                                const LoadParameter& parameter);
+                                                const LoadParameter& parameter,
+                                                const std::vector<SystemState>& states);
 
 /// The resource that is certainly the busiest by arithmetic; nothing if none is known.
 [[nodiscard]] std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan);

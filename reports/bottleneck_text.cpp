@@ -8,6 +8,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
+#include "sim/measure/result_queries.h"
+#include "sim/measure/run_states.h"
 #include "sim/stats/cause_queries.h"
 #include "sim/stats/phases.h"
 
@@ -59,6 +61,15 @@ bool is_behind_a_cache(const RunResult& result, const std::string& name) {
   return has_callers;
 }
 
+/// " without web[0]", " at its peak", or nothing.
+std::string state_text(const RunResult& result, const ResourceResult* resource) {
+  if (resource == nullptr || !has_states(result)) {
+    return " at its peak";
+  }
+  const std::string state = use_in_worst_state(result, *resource).state;
+  return state.empty() ? "" : " " + state;
+}
+
 std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
   constexpr double kWorthAWord = 0.01;
   if (limit.level < kWorthAWord) {
@@ -89,7 +100,7 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
   std::string text = fmt::format("The busiest part is {}, {} busy{}",
                                  name,
                                  whole_percent(limit.level),
-                                 result.steady || is_saved ? "" : " at its peak");
+                                 result.steady || is_saved ? "" : state_text(result, resource));
   // A system that misses an objective has no headroom to promise.
   const bool is_missed =
       find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) != nullptr;

@@ -15,6 +15,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/measure/run_states.h"
 
 namespace napkin::reports {
 
@@ -112,7 +113,7 @@ class PathWriter {
     return next;
   }
 
-  /// Its name; the first time also the load of its busiest copy.
+  /// Its name; the first time also the load of its busiest copy in its worst state.
   [[nodiscard]] std::string text_of(const std::string& name) {
     if (!written_.insert(name).second) {
       return name;
@@ -121,8 +122,10 @@ class PathWriter {
     std::optional<double> load;
     bool is_overloaded = false;
     for (const ComponentResult* const copy : copies) {
-      if (const std::optional<BusiestInstance> busiest = busiest_instance(*copy)) {
-        load = std::max(load.value_or(0), busiest->resource->lasting().utilisation);
+      for (const InstanceResult& instance : copy->instances) {
+        if (const ResourceResult* const busiest = instance.busiest_resource()) {
+          load = std::max(load.value_or(0), use_in_worst_state(result_, *busiest).busy);
+        }
       }
       is_overloaded =
           is_overloaded || find_in(result_.overloads, copy->name, &Overload::component) != nullptr;

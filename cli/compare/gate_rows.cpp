@@ -14,6 +14,7 @@
 #include "sim/measure/assessment.h"
 #include "sim/measure/comparison_gate.h"
 #include "sim/measure/result_queries.h"
+#include "sim/measure/run_states.h"
 #include "sim/scenario/bases.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -214,8 +215,11 @@ double headroom_of(const ScenarioPlan& plan, const RunResult& result) {
     const Control* const scaler = autoscaler_of(plan, component.name);
     for (const InstanceResult& instance : component.instances) {
       const ResourceResult* const busiest = instance.busiest_resource();
-      level = std::max(level,
-                       busiest == nullptr || scaler != nullptr ? 0 : times * busiest->utilisation);
+      level = std::max(
+          level,
+          busiest == nullptr || scaler != nullptr
+              ? 0
+              : std::max(times * busiest->utilisation, use_in_worst_state(result, *busiest).busy));
     }
     if (scaler != nullptr) {
       level = std::max(level, busy_instances(peak, *plan.find_part(component.name)) / scaler->to);

@@ -66,7 +66,8 @@ double first_load(const CapacityReport& report) {
 void announce_arithmetic(Trials& trials, CapacityReport& report) {
   const LoadParameter& parameter = report.answer.parameter;
   const SurvivalTest survival(trials, report.conditions.survive);
-  std::optional<FullLoad>& full = report.arithmetic = full_load(trials, parameter);
+  std::optional<FullLoad>& full = report.arithmetic =
+      full_load(trials, parameter, survival.states(trials.whole_plan()));
   if (!full) {
     return;
   }
@@ -75,9 +76,9 @@ void announce_arithmetic(Trials& trials, CapacityReport& report) {
   const auto left =
       report.conditions.survive.empty() ? std::nullopt : survival.busiest_forecast(plan);
   const bool is_of_loss = left && healthy / left->load < 0.99 * full->load;
-  full = is_of_loss ? FullLoad{left->name(), healthy / left->load} : full;
+  full = is_of_loss ? FullLoad{left->name(), healthy / left->load, "after the worst loss"} : full;
   trials.announce({.finding = fmt::format("{}{} is full at {}",
-                                          is_of_loss ? "after the worst loss, " : "",
+                                          full->state.empty() ? "" : full->state + ", ",
                                           full->resource,
                                           parameter.text(parameter.round(full->load)))});
 }

@@ -22,6 +22,7 @@ struct PartLimit {
 
   std::string component;
   std::string resource;  ///< "cores", "disk", or "log" for work in order
+  std::string state{};   ///< in which it is busiest: "without web[0]"; may be empty
   double busy = 0;       ///< simulated utilisation of its busiest instance; of a log, the forecast
   double full_at = 0;    ///< the load at which that instance is full
   bool is_shielded = false;  ///< by a cache, so that `full_at` is only a lower bound

@@ -9,6 +9,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/autoscaling.h"
+#include "sim/model/states.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/stats/fullness.h"
@@ -122,19 +123,16 @@ std::vector<std::string> timeline_notes(const Traffic& traffic) {
   const SystemModel model(traffic.plan());
   std::vector<std::string> notes;
   const std::string usual = limits_text(traffic, 1);
-  const auto add = [&](const std::string& when, const FleetSizes& sizes) {
-    if (const std::string limit = limits_text(traffic.with_sizes(sizes), 1);
+  const auto add = [&](const SystemState& state) {
+    if (const std::string limit = limits_text(traffic.with_sizes(state.sizes), 1);
         limit != usual && !limit.empty()) {
-      notes.push_back(when + ", " + limit);
+      std::string& note = notes.emplace_back(state.name + ", " + limit);
+      note.front() = static_cast<char>(note.front() - 'a' + 'A');
     }
   };
-  add("After the changes of the timeline", sizes_after_timeline(model));
-  if (const std::vector<Survivors> all = survivors_of_timeline(model); !all.empty()) {
-    const Survivors worst = std::ranges::min(all, {}, [&traffic](const Survivors& one) {
-      const std::vector<FullResource> full = first_full(traffic.with_sizes(one.sizes), 1);
-      return full.empty() ? HUGE_VAL : full.front().times;
-    });
-    add(fmt::format("Without {}", fmt::join(worst.lost, " and ")), worst.sizes);
+  add(state_after_timeline(model));
+  if (const std::optional<FullInState> worst = first_full_in(traffic, states_of_faults(model))) {
+    add(worst->state);
   }
   if (!std::ranges::all_of(timeline,
                            [](const TimelineEntry& one) { return one.kind->traits.is_planned; })) {

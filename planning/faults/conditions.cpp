@@ -194,17 +194,47 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   return healthy;
 }
 
+std::vector<SystemState> SurvivalTest::states(const ScenarioPlan& plan) const {
+  const SystemModel model(plan);
+  if (question_.empty()) {
+    return states_of_timeline(model);
+  }
+  const FleetSizes sizes = sizes_after_timeline(model);
+  std::vector<SystemState> states{{"without a failure", sizes}};
+  Diagnostics reported_by_the_run;
+  for (const FailureCase& failure :
+       read_failure_cases(plan, {}, question_, reported_by_the_run, Sampling::kBusiest).cases) {
+    if (SystemState state = state_without(model, failure.addresses, sizes);
+        find_in(states, state.sizes, &SystemState::sizes) == nullptr) {
+      states.push_back(std::move(state));
+    }
+  }
+  return states;
+}
+
 void SurvivalTest::announce_busiest(const std::vector<std::string>& settings) const {
   const ScenarioPlan plan = trials_.whole_plan(settings);
-  std::optional<FullPart> busiest = busiest_by_arithmetic(plan);
-  const std::optional<ForecastLoad> cores = busiest_forecast(plan);
-  const bool is_of_loss = cores && cores->load > 1.001 * (busiest ? busiest->busy : 0);
-  busiest = is_of_loss ? FullPart{cores->name(), cores->load} : busiest;
-  if (busiest) {
-    trials_.announce({.finding = fmt::format("{}no part is busier than {}, at {:.0f}%",
-                                             is_of_loss ? "after the worst loss, " : "",
-                                             busiest->name,
-                                             100 * busiest->busy)});
+  FullPart busiest;
+  std::string state;
+  for (const StateLoad& one : worst_loads(Traffic::at_peak(plan), states(plan))) {
+    const ResourceForecast& resource = one.resource;
+    if (!resource.rejects && resource.load > busiest.busy &&
+        (!resource.bound.may_be_less || !one.state.empty())) {
+      busiest = {resource.name, resource.load};
+      state = one.state;
+    }
+  }
+  // The states do not cover the loss of a region, or a fleet at the largest size of its autoscaler.
+  if (const auto cores = busiest_forecast(plan); cores && cores->load > 1.001 * busiest.busy) {
+    busiest = {cores->name(), cores->load};
+    state = "after the worst loss";
+  }
+  if (busiest.busy > 0) {
+    trials_.announce({.finding = fmt::format("{}{}no part is busier than {}, at {:.0f}%",
+                                             state,
+                                             state.empty() ? "" : ", ",
+                                             busiest.name,
+                                             100 * busiest.busy)});
   }
 }
 

@@ -11,6 +11,7 @@
 #include "planning/judgement.h"
 #include "planning/trials.h"
 #include "sim/model/forecast.h"
+#include "sim/model/states.h"
 
 namespace napkin::planning {
 
@@ -60,7 +61,11 @@ class SurvivalTest {
   /// system without load.
   [[nodiscard]] std::optional<ForecastLoad> busiest_forecast(const ScenarioPlan& plan) const;
 
-  /// Announces the busiest resource by arithmetic.
+  /// The states that the question includes: those of its failures, which replace the faults of the
+  /// timeline. Without a question, those of the timeline.
+  [[nodiscard]] std::vector<SystemState> states(const ScenarioPlan& plan) const;
+
+  /// Announces the busiest resource in any of these states, by arithmetic.
   void announce_busiest(const std::vector<std::string>& settings) const;
 
  private:

@@ -127,10 +127,12 @@ std::string recovery_text(const CapacityReport& report) {
 /// The one figure to plan with, if that is less than the system handles.
 std::string advised_load_text(const CapacityReport& report) {
   const std::optional<double> load = advised_load(report);
-  return load ? fmt::format("Plan for at most {}, which keeps {} at {} busy.",
+  const std::string state = load ? report.limits.front().state : "";
+  return load ? fmt::format("Plan for at most {}, which keeps {} at {} busy{}.",
                             report.answer.parameter.text(*load),
                             report.limits.front().name(),
-                            whole_percent(kAdvisedUse))
+                            whole_percent(kAdvisedUse),
+                            state.empty() ? "" : " " + state)
               : "";
 }
 

@@ -15,7 +15,8 @@ Json json_of(const planning::CapacityReport& report) {
     return Json::Object{{"busy", limit.busy},
                         {"forecast", limit.forecast},
                         {"full_at", limit.full_at},
-                        {"name", limit.name()}};
+                        {"name", limit.name()},
+                        {"state", limit.state}};
   });
   Json::Object units{{"busy", "ratio"}, {"forecast", "ratio"}};
   for (const char* const name : {"advised_load",

@@ -55,7 +55,7 @@ Table limits_table(const CapacityReport& report) {
     const auto text = [&](double value) {
       return printable(answer.parameter.text(answer.parameter.round(value)));
     };
-    table.add_row({{printable(limit.name())},
+    table.add_row({{printable(limit.name() + (limit.state.empty() ? "" : " " + limit.state))},
                    {whole_percent(limit.busy)},
                    {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
                    {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},

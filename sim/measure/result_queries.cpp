@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/base/ranges.h"
+#include "sim/measure/run_states.h"
 #include "sim/stats/phases.h"
 
 namespace napkin {
@@ -117,6 +118,10 @@ double peak_of(const ResourceResult& resource) {
   return std::clamp(peak, mean, std::max(1.0, mean));
 }
 
+bool has_states(const RunResult& result) {
+  return result.has_constant_load && !result.states.empty();
+}
+
 double level_of(const RunResult& result, const ResourceResult& resource) {
   if (resource.exhaustion == Exhaustion::kKills && resource.refused > 0) {
     return 1;
@@ -127,7 +132,10 @@ double level_of(const RunResult& result, const ResourceResult& resource) {
   if (const std::optional<Phase> full = is_covered ? std::nullopt : hidden_phase(resource)) {
     return std::max(peak_of(resource), std::min(load_in(resource, *full).use, 1.0));
   }
-  return result.steady || is_covered ? resource.lasting().utilisation : peak_of(resource);
+  if (result.steady || is_covered) {
+    return resource.lasting().utilisation;
+  }
+  return has_states(result) ? use_in_worst_state(result, resource).busy : peak_of(resource);
 }
 
 double taken_share(const ResourceResult& resource) {

@@ -37,7 +37,11 @@ struct BusiestInstance {
 /// which an allowance saves. At least the average.
 [[nodiscard]] double peak_of(const ResourceResult& resource);
 
-/// The busy share to show, 0 to 1: the average of the run. If load or system change, the peak.
+/// True if only the timeline changes the system, and leaves it time to settle.
+[[nodiscard]] bool has_states(const RunResult& result);
+
+/// The busy share to show, 0 to 1: that of the worst state. If the load changes, or no state lasts,
+/// it is the peak.
 [[nodiscard]] double level_of(const RunResult& result, const ResourceResult& resource);
 
 /// The share of a resource that further work cannot use: its utilisation, and for cores also the

@@ -6,7 +6,6 @@
 
 #include "sim/base/ranges.h"
 #include "sim/model/autoscaling.h"
-#include "sim/model/survivors.h"
 #include "sim/model/system_model.h"
 #include "sim/model/timeline_moves.h"
 
@@ -26,6 +25,8 @@ std::multimap<Time, std::size_t> lasting_changes(const ScenarioPlan& plan, Time 
   }
   return entries;
 }
+
+}  // namespace
 
 FleetSizes sizes_at(const SystemModel& model, Time until) {
   const ScenarioPlan& plan = model.plan();
@@ -73,54 +74,8 @@ FleetSizes sizes_at(const SystemModel& model, Time until) {
   return sizes;
 }
 
-bool stops_servers(const TimelineEntry& entry) {
-  return entry.kind->traits.harm == Harm::kStops && entry.when.at;
-}
-
-}  // namespace
-
 FleetSizes sizes_after_timeline(const SystemModel& model) {
   return sizes_at(model, kTimeMax);
-}
-
-std::vector<Survivors> survivors_of_timeline(const SystemModel& model) {
-  constexpr std::size_t kFaultsMax = 16;
-  const ScenarioPlan& plan = model.plan();
-  std::set<Time> times;
-  for (const TimelineEntry& entry : plan.keys.timeline) {
-    if (stops_servers(entry) && times.size() < kFaultsMax) {
-      times.insert(entry.when.at.value_or(0s));
-    }
-  }
-  std::vector<Survivors> all;
-  for (const Time now : times) {
-    Survivors left{.sizes = sizes_at(model, now), .lasts = true};
-    for (const TimelineEntry& entry : plan.keys.timeline) {
-      const Duration age = now - entry.when.at.value_or(0s);
-      if (stops_servers(entry) && age >= 0s && age < entry.when.lasting.value_or(kTimeMax)) {
-        add_once(left.lost, entry.verb->target());
-        left.lasts = left.lasts && !entry.when.lasting && !entry.kind->traits.is_moment;
-      }
-    }
-    const FleetSizes whole = left.sizes;
-    for (const ComponentModel& fleet : model.components()) {
-      if (!fleet.profile().are_instances_interchangeable ||
-          autoscaler_of(plan, fleet.name()) != nullptr) {
-        continue;
-      }
-      FleetSize size = whole.contains(fleet.name()) ? whole.at(fleet.name())
-                                                    : FleetSize{.instances = fleet.instances};
-      if (const ServersLeft own = servers_left(plan, *fleet.part, size.instances, {left.lost});
-          own.lost > 0 && own.count() > 0) {
-        size.instances = own.count();
-        left.sizes[fleet.name()] = size;
-      }
-    }
-    if (left.sizes != whole) {
-      all.push_back(std::move(left));
-    }
-  }
-  return all;
 }
 
 }  // namespace napkin

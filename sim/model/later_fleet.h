@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/kernel/time.h"
+
 namespace napkin {
 
 class SystemModel;
@@ -26,15 +28,7 @@ using FleetSizes = std::map<std::string, FleetSize>;
 /// The components whose size the timeline changes for good, unless a controller resizes them.
 [[nodiscard]] FleetSizes sizes_after_timeline(const SystemModel& model);
 
-/// The system while some of its servers are down.
-struct Survivors {
-  std::vector<std::string> lost{};  ///< the targets of the faults
-  FleetSizes sizes{};
-  bool lasts = false;  ///< no entry gives these faults an end
-};
-
-/// One for each fault that stops single servers or a zone, together with those that are still
-/// active then. It covers only servers whose work the others can share evenly.
-[[nodiscard]] std::vector<Survivors> survivors_of_timeline(const SystemModel& model);
+/// The same with only the changes until this time.
+[[nodiscard]] FleetSizes sizes_at(const SystemModel& model, Time until);
 
 }  // namespace napkin

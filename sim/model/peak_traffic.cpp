@@ -42,6 +42,15 @@ double highest_mean_rate(const LoadShape& load, const Profile::Source& source, D
 
 }  // namespace
 
+bool has_curve_of_load(const ScenarioPlan& plan) {
+  return std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    return load && std::ranges::any_of(load->curve, [&load](const LoadShape::Point& one) {
+             return one.rate != load->curve.front().rate;
+           });
+  });
+}
+
 Traffic Traffic::at_peak(const ScenarioPlan& plan) {
   Traffic peak(plan, highest_rate);
   Duration shortest_day = kTimeMax;

@@ -26,8 +26,12 @@ std::optional<ResourceForecast> busiest_besides(const Traffic& traffic,
                                                 const std::vector<FullResource>& known) {
   std::optional<ResourceForecast> busiest;
   for (ResourceForecast& one : steady_loads(traffic).known) {
-    const bool is_known = std::ranges::any_of(
-        known, [&one](const FullResource& full) { return full.resource.name == one.name; });
+    const bool is_known = std::ranges::any_of(known, [&one](const FullResource& full) {
+      // The mean of some servers fills after the busiest of them, which says nothing new.
+      return full.resource.name == one.name ||
+             (one.servers && full.resource.part == one.part &&
+              full.resource.resource == one.resource && !full.resource.servers);
+    });
     if (!is_known && one.is_worth_telling() &&
         (!busiest || std::pair(-one.load, one.name) < std::pair(-busiest->load, busiest->name))) {
       busiest = std::move(one);

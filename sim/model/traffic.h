@@ -30,6 +30,9 @@ void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
                                          const Profile::Source& source,
                                          Time now);
 
+/// True if the rate of some users follows a day, a ramp or another curve.
+[[nodiscard]] bool has_curve_of_load(const ScenarioPlan& plan);
+
 class KeyFlows;
 class KeySpace;
 

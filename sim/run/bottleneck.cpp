@@ -7,8 +7,8 @@
 
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
-#include "sim/model/steady_loads.h"
 #include "sim/run/causes/advice.h"
+#include "sim/run/full_at.h"
 #include "sim/stats/fullness.h"
 #include "sim/stats/phases.h"
 
@@ -92,7 +92,13 @@ const LoadedResource* root_of(const ScenarioPlan& plan,
   }
 }
 
-void add_headroom(const RunResult& result, const ResourceResult& resource, Bottleneck& found) {
+/// A cache hits more often at a higher load. If another part fills first then, this one says
+/// nothing about the spare capacity.
+void add_headroom(const ScenarioPlan& plan,
+                  const RunResult& result,
+                  const std::vector<LoadedResource>& candidates,
+                  const ResourceResult& resource,
+                  Bottleneck& found) {
   double load = 0;
   bool has_failures = false;
   bool is_measurable = result.steady && result.overloads.empty() && !hidden_phase(resource);
@@ -106,36 +112,20 @@ void add_headroom(const RunResult& result, const ResourceResult& resource, Bottl
   found.is_unsure = is_measurable && has_failures;
   const double demand = std::max(resource.lasting().demand, resource.lasting().utilisation);
   const bool grows_with_load = resource.key.needed == 0;
-  if (is_measurable && !has_failures && grows_with_load && load > 0 && demand > 0 && demand < 1) {
-    found.full_at = load / demand;
-    found.times_the_load = 1 / demand;
-  }
-}
-
-/// A cache hits more often at a higher load. If another part fills first then, this one says
-/// nothing about the spare capacity.
-void follow_caches(const ScenarioPlan& plan,
-                   const std::vector<LoadedResource>& candidates,
-                   Bottleneck& found) {
-  const auto has_cache = [](const ScenarioPlan::Part& part) {
-    return !part.plan.profile.caches.empty();
-  };
-  if (!found.full_at || std::ranges::none_of(plan.parts, has_cache)) {
+  if (!is_measurable || has_failures || !grows_with_load || load <= 0 || demand <= 0 ||
+      demand >= 1) {
     return;
   }
   constexpr double kLinear = 1.01;
-  const std::optional<double> times =
-      times_until_full(Traffic(plan), found.component, found.resource, 1 / found.times_the_load);
-  const double gain = times.value_or(HUGE_VAL) / found.times_the_load;
-  if (gain < kLinear) {
-    return;
+  const std::optional<double> times = times_to_fill(
+      Traffic(plan), found.component, resource, taken_in_worst_state(plan, result, resource).busy);
+  const auto fills_earlier = [&](const LoadedResource& one) {
+    return one.component->name != found.component && one.level * *times > 1;
+  };
+  if (times && (*times * demand < kLinear || std::ranges::none_of(candidates, fills_earlier))) {
+    found.full_at = load * *times;
+    found.times_the_load = *times;
   }
-  const bool is_first = times && std::ranges::none_of(candidates, [&](const LoadedResource& one) {
-                          return one.component->name != found.component &&
-                                 one.level * gain * found.times_the_load > 1;
-                        });
-  found.full_at = is_first ? std::optional(*found.full_at * gain) : std::nullopt;
-  found.times_the_load = is_first ? gain * found.times_the_load : 0;
 }
 
 }  // namespace
@@ -158,8 +148,7 @@ std::optional<Bottleneck> find_bottleneck(const ScenarioPlan& plan, const RunRes
   if (&full != &*first) {
     found.symptom = first->component->name + "." + first->resource->name;
   }
-  add_headroom(result, *full.resource, found);
-  follow_caches(plan, candidates, found);
+  add_headroom(plan, result, candidates, *full.resource, found);
   // Behind a full pool, a resource shows no queue of its own.
   if (const Overload* const overload = full.overload != nullptr ? full.overload : first->overload) {
     found.overload = *overload;

@@ -12,6 +12,7 @@
 #include "sim/base/ranges.h"
 #include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
+#include "sim/measure/run_states.h"
 #include "sim/measure/verdicts.h"
 #include "sim/measure/whole_window.h"
 #include "sim/model/assumptions.h"
@@ -291,6 +292,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   count_whole_requests(plan, result);
   pool_equal_servers(plan, result);
   average_over_whole_days(plan, result);
+  result.states = lasting_states(result);
   result.bottleneck = find_bottleneck(plan, result);
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
     result.overloads.push_back(*hidden);

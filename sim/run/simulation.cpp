@@ -205,6 +205,7 @@ RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
   result.lacks_memory = !complete && guard_->stop() && guard_->stop()->cause == StopCause::kMemory;
   result.incomplete_reason = std::move(reason);
   result.steady = is_steady();
+  result.has_constant_load = has_constant_load();
   result.replay = replay_ ? replay_->finish() : Replay{};
   result.timeline = timeline_->events();
   std::ranges::move(controllers_->events(), std::back_inserter(result.timeline));
@@ -292,8 +293,11 @@ bool Simulation::was_stopped_by_machine() const {
 }
 
 bool Simulation::is_steady() const {
-  return plan_.keys.timeline.empty() &&
-         std::ranges::none_of(components_,
+  return plan_.keys.timeline.empty() && has_constant_load();
+}
+
+bool Simulation::has_constant_load() const {
+  return std::ranges::none_of(components_,
                               [](const auto& component) { return component->varies(); });
 }
 

@@ -101,6 +101,7 @@ class Simulation {
   void finish_checks(RunResult& result);
   void run_on(const std::vector<const Component*>& checking);
   [[nodiscard]] bool is_steady() const;
+  [[nodiscard]] bool has_constant_load() const;
 
   const ScenarioPlan& plan_;
   Options options_;

@@ -2,6 +2,8 @@
 // `plan` all read it.
 #pragma once
 
+#include <chrono>
+
 namespace napkin {
 
 /// Up to this utilisation queues stay short, so the advice aims at it.
@@ -24,5 +26,8 @@ inline constexpr double kBusyInOverload = 0.97;
 
 /// A resource that is this busy in a whole run does not sustain its load, even without a backlog.
 inline constexpr double kAlwaysBusy = 0.99;
+
+/// A utilisation belongs to a state of the system. A shorter time is only an episode.
+inline constexpr std::chrono::seconds kStateMin{5};
 
 }  // namespace napkin

@@ -33,6 +33,14 @@ void merge_resource(ResourceResult& into, const ResourceResult& other) {
   into.demand += other.demand;
   into.queue_mean += other.queue_mean;
   into.queue_maximum = std::max(into.queue_maximum, other.queue_maximum);
+  if (other.windows.size() == into.windows.size() &&
+      other.queue.windows().width() == into.queue.windows().width()) {
+    into.further_use.resize(into.windows.size());
+    for (std::size_t index = 0; index < into.windows.size(); ++index) {
+      into.further_use[index] += other.windows[index].use;
+    }
+    ++into.further_runs;
+  }
 }
 
 /// Values that are averaged are summed here, and divided at the end.

@@ -94,9 +94,12 @@ struct ResourceResult {
   /// Of credits: when the balance ended. After the run: when it would end at the measured use.
   std::optional<std::chrono::nanoseconds> credits_end{};
   std::vector<ResourceWindow> windows{};  // those of `queue`; in no result file
-  bool spans_instances = false;           // the first instance has it for all of them; likewise
-  HoldersWait holders{};                  // likewise
-  std::optional<PooledLoad> pool{};       // likewise
+  /// The sum of `use` in the same windows of so many further replications; likewise.
+  std::vector<float> further_use{};
+  std::uint32_t further_runs = 0;
+  bool spans_instances = false;      // the first instance has it for all of them; likewise
+  HoldersWait holders{};             // likewise
+  std::optional<PooledLoad> pool{};  // likewise
   /// Of an allowance that has never run out: only its mean use over so long a time counts.
   /// Likewise.
   std::chrono::nanoseconds saves_for{};

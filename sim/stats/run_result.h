@@ -318,6 +318,15 @@ struct ReplicationResult {
   friend bool operator==(const ReplicationResult&, const ReplicationResult&) = default;
 };
 
+/// A time of a run in which the same servers carry the same kind of load.
+struct RunState {
+  std::chrono::nanoseconds since{};  // when the system has reacted to the last event
+  std::chrono::nanoseconds until{};
+  std::string name{};  // "without web[0]"; empty for the system as it is written
+
+  friend bool operator==(const RunState&, const RunState&) = default;
+};
+
 struct RunResult {
   static constexpr int kSchemaVersion = 1;
 
@@ -334,6 +343,7 @@ struct RunResult {
   std::string stopping_rule{};                  // the rule in `until` and its result; may be empty
   std::string warm_up_rule{};                   // "as written", or the rule that chose the warm-up
   bool steady = true;  // no planned changes during the measurement: no timeline, constant load
+  bool has_constant_load = true;  // no curve and no spike; in no result file
   bool complete = true;
   std::string incomplete_reason{};  // "stopped by max_events"; empty when complete
   bool lacks_memory = false;        // that was the reason; in no result file
@@ -366,6 +376,7 @@ struct RunResult {
   std::vector<Episode> episodes{};  // by time
   /// Episodes are known from this time on. Nothing if too few requests came before the last event.
   std::optional<std::chrono::nanoseconds> episodes_since{};
+  std::vector<RunState> states{};  // those that last, if there is a timeline; in no result file
   std::vector<ComponentDecision> decisions{};  // of the first replication, by time
   std::int64_t decisions_left_out = 0;
   std::vector<ExpectationResult> expectations{};
