@@ -2,19 +2,24 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdio>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "sim/base/quantity.h"
+#include "sim/base/script_error.h"
+#include "sim/base/text.h"
 
 namespace napkin::cli {
 
 namespace {
 
-/// Nothing if the run was stopped, or if the value does not fit the other keys.
+/// Nothing if the run was stopped, if a script failed, or if the value does not fit the other keys.
 std::optional<RunResult> result_with(ScenarioArguments scenario,
                                      const std::string& setting,
                                      const SimulateArguments& how) {
@@ -24,8 +29,13 @@ std::optional<RunResult> result_with(ScenarioArguments scenario,
   if (diagnostics.count() > 0) {
     return std::nullopt;
   }
-  RunResult result = simulate(loaded, file_name_of(scenario), how).result;
-  return reports::trouble_of(result).empty() ? std::optional(std::move(result)) : std::nullopt;
+  try {
+    RunResult result = simulate(loaded, file_name_of(scenario), how).result;
+    return reports::trouble_of(result).empty() ? std::optional(std::move(result)) : std::nullopt;
+  } catch (const ScriptError& error) {
+    fmt::print(stderr, "napkin: with {}, a script fails:\n{}", printable(setting), error.what());
+    return std::nullopt;
+  }
 }
 
 void compare_verdicts(const RunResult& middle, const RunResult& result, reports::RangeEnd& end) {

@@ -4,6 +4,9 @@
 #include <cmath>
 #include <functional>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "sim/measure/result_queries.h"
 #include "sim/run/bottleneck.h"
 
@@ -32,6 +35,17 @@ void set_aside_intended_rejections(const ScenarioPlan& plan, RunResult& result) 
   if (has_changed) {
     result.bottleneck = find_bottleneck(plan, result);
   }
+}
+
+Notice notice_of_script(const std::string& trial, const ScriptError& error) {
+  return notice_of(NoticeCode::kScriptError,
+                   trial,
+                   worded("The trial {trial} has failed in a script: {error}",
+                          {{"trial", trial}, {"error", error.first_line()}}));
+}
+
+std::string name_of_trial(const std::vector<std::string>& settings) {
+  return settings.empty() ? "as written" : fmt::format("with {}", fmt::join(settings, ", "));
 }
 
 SpanRequests requests_between(const OperationResult& operation, Time since, Time until) {

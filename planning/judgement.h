@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planning/load_search.h"
+#include "sim/base/script_error.h"
 #include "sim/kernel/time.h"
 #include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
@@ -49,7 +50,14 @@ struct Shortfall {
   /// More capacity of other components would not help. Empty if it might.
   std::vector<std::string> confined_to{};
   std::shared_ptr<const RunResult> run{};  ///< that shows the cause, see `summary_of`
+  std::string script_error{};              ///< that has ended the run
 };
+
+/// Names a trial that a script has ended. `trial` is such as "with web.replicas=1".
+[[nodiscard]] Notice notice_of_script(const std::string& trial, const ScriptError& error);
+
+/// "with web.replicas=1, db.cores=2", or "as written".
+[[nodiscard]] std::string name_of_trial(const std::vector<std::string>& settings);
 
 /// A run without its traces and latency series, for a search that keeps many.
 [[nodiscard]] std::shared_ptr<const RunResult> summary_of(RunResult result);

@@ -30,6 +30,7 @@ struct SweepRow {
   std::vector<std::string> warnings{};  ///< of the prominent notices, the most important first
   Duration duration{0};                 ///< of a run
   Duration simulated{0};                ///< less if the run has skipped time
+  bool has_script_error = false;        ///< `trouble` has it, and the point has no results
 };
 
 /// The rate, errors and percentiles of each operation, the utilisation of each component, and the

@@ -9,6 +9,7 @@
 #include "planning/changing_load.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
@@ -327,6 +328,11 @@ void Trials::keep(const Notices& notices) {
   notices_.merge(earlier);
 }
 
+Shortfall Trials::failed_in_script(const std::string& trial, const ScriptError& error) {
+  notices_.add(notice_of_script(trial, error));
+  return {.script_error = error.first_line()};
+}
+
 RunResult Trials::run_once(CompiledScenario& scenario,
                            std::int64_t events_max,
                            const Pacing* pacing) {
@@ -348,7 +354,13 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   Steering own = steering;
   own.limiters = &full_limiters_;
-  RunResult result = runner_.run(scenario, study, own);
+  RunResult result;
+  try {
+    result = runner_.run(scenario, study, own);
+  } catch (const ScriptError& error) {
+    throw ScriptError(fmt::format(
+        "{}  in the trial {}\n", error.what(), printable(name_of_trial(scenario.settings))));
+  }
   set_aside_intended_rejections(scenario.plan, result);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||

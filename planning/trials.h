@@ -8,6 +8,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "planning/judgement.h"
 #include "planning/runner.h"
 #include "planning/variants.h"
 #include "sim/stats/run_result.h"
@@ -32,7 +33,7 @@ struct FirstLook {
 ///
 /// A variant runs twice, and a large one at first only once. Only if noise hides its verdict, it
 /// gets more replications. Each function that runs a variant throws SearchStopped if the run is
-/// incomplete.
+/// incomplete, and a ScriptError that names the variant if a script fails.
 class Trials : public Variants {
  public:
   struct Options {
@@ -108,6 +109,9 @@ class Trials : public Variants {
   /// Keeps the notices of a trial on which the answer rests. They replace the figures of earlier
   /// ones.
   void keep(const Notices& notices);
+
+  /// Keeps a notice that names a trial which a script has ended, and returns its shortfall.
+  [[nodiscard]] Shortfall failed_in_script(const std::string& trial, const ScriptError& error);
 
   [[nodiscard]] const Notices& notices() const { return notices_; }
 

@@ -20,6 +20,7 @@
 #include "sim/base/parallel.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/script_error.h"
 #include "sim/measure/assessment.h"
 #include "teaching/lessons/lesson_task.h"
 
@@ -29,6 +30,10 @@ namespace {
 
 Checked not_begun(const std::string& file, const std::string& row) {
   return not_finished(file, row, Interrupt::signal() != 0 ? "interrupted" : Deadline::reason());
+}
+
+Checked not_run(const std::string& file, const std::exception& error) {
+  return {{.file = file, .result = {}, .error = error.what()}, kBadInput};
 }
 
 /// With `--out FOLDER`, each scenario and each row of a table gets its own subfolder.
@@ -110,6 +115,15 @@ Checked check_row(const CheckArguments& arguments,
   if (earlier != nullptr && !earlier->is_preliminary) {
     return *earlier;
   }
+  const auto refused = [&](const char* reason) -> Checked {
+    const std::string text = fmt::format("{}:{}:{}: error: this row cannot be run\n{}",
+                                         printable(row.mark.file()),
+                                         row.mark.line,
+                                         row.mark.column,
+                                         reason);
+    std::fputs(text.c_str(), stderr);
+    return {{.file = scenario.file, .result = {}, .error = text, .row = row.name}, kBadInput};
+  };
   try {
     const ScenarioArguments own = arguments_of(scenario, row);
     LoadedScenario loaded = load(own);
@@ -121,13 +135,9 @@ Checked check_row(const CheckArguments& arguments,
     }
     return check_scenario(arguments, own, loaded, row, how, earlier);
   } catch (const ScenarioError& error) {
-    const std::string text = fmt::format("{}:{}:{}: error: this row cannot be run\n{}",
-                                         printable(row.mark.file()),
-                                         row.mark.line,
-                                         row.mark.column,
-                                         error.what());
-    std::fputs(text.c_str(), stderr);
-    return {{.file = scenario.file, .result = {}, .error = text, .row = row.name}, kBadInput};
+    return refused(error.what());
+  } catch (const ScriptError& error) {
+    return refused(error.what());
   }
 }
 
@@ -252,7 +262,10 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     return checked;
   } catch (const ScenarioError& error) {
     print_mistakes(error);
-    return {{{.file = file, .result = {}, .error = error.what()}, kBadInput}};
+    return {not_run(file, error)};
+  } catch (const ScriptError& error) {
+    std::fputs(error.what(), stderr);
+    return {not_run(file, error)};
   }
 }
 

@@ -18,6 +18,7 @@
 #include "reports/verdicts.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
+#include "sim/base/script_error.h"
 
 namespace napkin::cli {
 
@@ -112,7 +113,15 @@ int mutate_file(const CheckArguments& arguments, reports::MutatedScenario& repor
   run_in_parallel(
       count,
       threads_of(arguments.how),
-      [&](std::size_t job) { try_removal(scenario, mutants[job], whole, report.removals[job]); },
+      [&](std::size_t job) {
+        Removal& removal = report.removals[job];
+        try {
+          try_removal(scenario, mutants[job], whole, removal);
+        } catch (const ScriptError& error) {
+          removal.outcome = Removal::Outcome::kNeeded;
+          removal.reason = error.first_line();
+        }
+      },
       [&](std::size_t begun) {
         progress.show(static_cast<double>(begun), static_cast<std::int64_t>(count));
         return command_goes_on();
@@ -144,6 +153,10 @@ int check_mutants(const CheckArguments& arguments) {
     } catch (const ScenarioError& error) {
       print_mistakes(error);
       report.error = "it has a mistake";
+      status = worse_of(status, kBadInput);
+    } catch (const ScriptError& error) {
+      std::fputs(error.what(), stderr);
+      report.error = "its script fails";
       status = worse_of(status, kBadInput);
     }
     const reports::Findings answer = reports::findings_of(report);

@@ -81,7 +81,11 @@ int print_answer(const PlanArguments& arguments,
   const Verdict verdict = open.decide_verdict && report.verdict() == Verdict::kMet
                               ? Verdict::kInconclusive
                               : report.verdict();
-  const int status = is_stopped ? int{kStopped} : status_of(verdict);
+  // The mistake in a script may be all that has kept the search from an answer.
+  const bool has_mistake =
+      verdict != Verdict::kMet && trials.notices().find(NoticeCode::kScriptError) != nullptr;
+  const int status =
+      worse_of(is_stopped ? int{kStopped} : status_of(verdict), has_mistake ? kBadInput : kMet);
   reports::Json document =
       arguments.output.json ? reports::json_of(report) : reports::Json::Object();
   document.set("so_far", collected(trials.guesses(), [](const planning::Guess& one) {

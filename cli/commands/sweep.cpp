@@ -9,6 +9,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/command.h"
 #include "cli/process/deadline.h"
@@ -31,6 +32,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/script_error.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/stats/analysis/clusters.h"
@@ -98,7 +100,19 @@ std::string run_point(const SweepArguments& arguments,
   how.quiet = true;
   how.threads = threads;
   how.replay = false;
-  const RunResult result = simulate(scenario, file_name_of(arguments.scenario), how).result;
+  RunResult result;
+  try {
+    result = simulate(scenario, file_name_of(arguments.scenario), how).result;
+  } catch (const ScriptError& error) {
+    fmt::print(stderr,
+               "napkin: at the point {}, a script fails:\n{}",
+               printable(fmt::format("{}", fmt::join(grid.settings(point), " "))),
+               error.what());
+    return to_line({.point = point,
+                    .values = grid.values(point),
+                    .trouble = error.first_line(),
+                    .has_script_error = true});
+  }
   if (!result.complete && !command_goes_on()) {
     return {};
   }
@@ -189,7 +203,8 @@ int status_of_points(const SweepLines& lines) {
       fmt::print(stderr, "napkin: point {}: {}. Please report it.\n", row.point, row.trouble);
       return kDefect;
     }
-    status = row.trouble.empty() ? status : kStopped;
+    status = row.trouble.empty() ? status
+                                 : worse_of(status, row.has_script_error ? kBadInput : kStopped);
   }
   return status;
 }

@@ -21,6 +21,7 @@
 #include "reports/notice_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/script_error.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/measure/measure_table.h"
@@ -123,9 +124,10 @@ class BaseGate {
       }
     } catch (const ScenarioError& error) {
       print_mistakes(error);
-      design.error = error.what();
-      design.rows = {{"design", Verdict::kMissed, "invalid"}};
-      status_ = worse_of(status_, kBadInput);
+      refuse_design(error, design);
+    } catch (const ScriptError& error) {
+      std::fputs(error.what(), stderr);
+      refuse_design(error, design);
     }
     accept(design);
     return design;
@@ -175,6 +177,12 @@ class BaseGate {
             .settings = arguments_.settings,
             .seed = arguments_.seed,
             .budget = arguments_.budget};
+  }
+
+  void refuse_design(const std::exception& error, GatedDesign& design) {
+    design.error = error.what();
+    design.rows = {{"design", Verdict::kMissed, "invalid"}};
+    status_ = worse_of(status_, kBadInput);
   }
 
   /// An answer is a scenario only in the rounds of its question.

@@ -45,6 +45,9 @@ reports::Json row_json(const SweepRow& row) {
   if (row.is_defect) {
     document.set("defect", true);
   }
+  if (row.has_script_error) {
+    document.set("script_error", true);
+  }
   if (!row.warnings.empty()) {
     document.set("warnings", row.warnings);
   }
@@ -69,7 +72,8 @@ std::optional<SweepRow> read_row(const std::string& line) {
                  .is_defect = document.value("defect", false),
                  .warnings = document.value("warnings", std::vector<std::string>()),
                  .duration = Duration{document.value("duration_ns", std::int64_t{0})},
-                 .simulated = Duration{document.value("simulated_ns", std::int64_t{0})}};
+                 .simulated = Duration{document.value("simulated_ns", std::int64_t{0})},
+                 .has_script_error = document.value("script_error", false)};
     for (const json& one : document.at("measures")) {
       row.measures.push_back({one.at("measure").get<std::string>(),
                               one.at("unit").get<std::string>(),

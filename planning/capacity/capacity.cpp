@@ -170,7 +170,15 @@ void confirm(Trials& trials, CapacityReport& report) {
   SurvivalTest survival(trials, report.conditions.survive);
   const auto passes = [&](double load) {
     const std::vector<std::string> settings = answer.parameter.settings(load);
-    const std::optional<RunResult> result = trials.confirm(settings, size, answer.text(load));
+    std::optional<RunResult> result;
+    try {
+      result = trials.confirm(settings, size, answer.text(load));
+    } catch (const ScriptError& error) {
+      report.confirmations.push_back(
+          {.load = load,
+           .verdict = Verdict::kMissed,
+           .shortfall = trials.failed_in_script("at " + answer.text(load), error)});
+    }
     if (result) {
       const Sustained sustained =
           survival.after_failures(sustained_in(*result),

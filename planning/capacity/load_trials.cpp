@@ -12,6 +12,14 @@ namespace napkin::planning {
 
 namespace {
 
+CapacityTrial trial_without_run(double load, LoadTrial judged, Shortfall shortfall) {
+  return {.judged = judged,
+          .shortfall = std::move(shortfall),
+          .limits = {},
+          .point = {.load = load,
+                    .row = {.values = {}, .verdict = std::string(to_string(judged.verdict))}}};
+}
+
 CapacityTrial trial_of(const RunResult& result,
                        const ScenarioPlan& plan,
                        double load,
@@ -33,6 +41,26 @@ CapacityTrial trial_of(const RunResult& result,
                          level < kIdle &&
                          (trial.judged.full_at == 0 || load < kIdle * trial.judged.full_at);
   return trial;
+}
+
+/// A script that fails in a trial with a `name` fails only that trial.
+CapacityTrial trial_at(Trials& trials,
+                       CompiledScenario& scenario,
+                       double load,
+                       const SearchWay& way,
+                       const std::string& name) {
+  const bool is_short = way.has_short_runs && shorten_to_requests(scenario.plan);
+  try {
+    CapacityTrial trial = trial_of(trials.run(scenario), scenario.plan, load, way.standard);
+    trial.is_short = is_short;
+    return trial;
+  } catch (const ScriptError& error) {
+    if (name.empty()) {
+      throw;
+    }
+    return trial_without_run(
+        load, {.verdict = Verdict::kMissed}, trials.failed_in_script(name, error));
+  }
 }
 
 /// "the objectives hold at 345k/s, and are missed at 365k/s"; empty if no load is decided.
@@ -73,11 +101,8 @@ std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole, doub
     return std::nullopt;
   }
   const Verdict verdict = verdict_of(finding_of(*busiest).kind, Standard::kPlan);
-  return CapacityTrial{
-      .judged = {.verdict = verdict, .full_at = load / busiest->busy},
-      .shortfall = {.full = busiest},
-      .limits = {},
-      .point = {.load = load, .row = {.values = {}, .verdict = std::string(to_string(verdict))}}};
+  return trial_without_run(
+      load, {.verdict = verdict, .full_at = load / busiest->busy}, {.full = busiest});
 }
 
 void search_capacity(Trials& trials,
@@ -107,9 +132,8 @@ void search_capacity(Trials& trials,
     std::optional<CapacityTrial> trial =
         way.reduction ? trial_by_arithmetic(trials.whole_plan(all), load) : std::nullopt;
     if (!trial) {
-      const bool is_short = way.has_short_runs && shorten_to_requests(scenario->plan);
-      trial = trial_of(trials.run(*scenario), scenario->plan, load, way.standard);
-      trial->is_short = is_short;
+      trial =
+          trial_at(trials, *scenario, load, way, load == start ? "" : "at " + answer.text(load));
     }
     if (!way.survive.empty()) {
       add_failures_to(*trial, survival, all);

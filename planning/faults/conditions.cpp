@@ -181,6 +181,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   });
   for (const FailureTest& test : tests) {
     if (!healthy.admits(test.after)) {
+      trials_.keep(test.notices.only(NoticeCode::kScriptError));
       last_fatal_ = test.failure->group;
       suspects_.emplace(suspect_of(*test.failure), test.is_silent);
       return test.after;

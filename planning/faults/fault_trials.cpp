@@ -254,11 +254,26 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
                              HostFault manner,
                              const std::vector<std::string>& further,
                              bool confirms) {
-  constexpr Duration kUsualLength = 4min;  // for the display of the progress
   FaultTrial trial;
   trial.experiment = {collected(failure.addresses, [&](const std::string& address) {
     return Fault{address, manner, failure_time_};
   })};
+  try {
+    run_trial(failure, further, confirms, trial);
+  } catch (const ScriptError& error) {
+    trial.sustained = Verdict::kMissed;
+    trial.shortfall = {.script_error = error.first_line()};
+    trial.result.notices.add(notice_of_script("without " + failure.text(), error));
+  }
+  return trial;
+}
+
+/// Fills a trial that has its experiment.
+void FaultTrials::run_trial(const FailureCase& failure,
+                            const std::vector<std::string>& further,
+                            bool confirms,
+                            FaultTrial& trial) {
+  constexpr Duration kUsualLength = 4min;  // for the display of the progress
   const std::vector<std::string> settings = joined(further, without_spikes_);
   CompiledScenario scenario =
       load(settings, trial.experiment, warm_up_, failure_time_ + kUsualLength);
@@ -316,7 +331,6 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
         worded("In a run of this length, {operation} also fails without any fault; mend that first",
                {{"operation", outage.operation}}));
   }
-  return trial;
 }
 
 /// A trial may last long enough to fill a queue or a disk. So an outage that has not been there

@@ -94,6 +94,10 @@ class FaultTrials {
                                       Time until) const;
   [[nodiscard]] RunResult run_without_faults(bool traces);
   void reduce_load(double share);
+  void run_trial(const FailureCase& failure,
+                 const std::vector<std::string>& further,
+                 bool confirms,
+                 FaultTrial& trial);
   [[nodiscard]] double allowed_share(const FailureCase& failure) const;
   [[nodiscard]] const RunResult& calm_run(const std::vector<std::string>& settings,
                                           Duration length);

@@ -197,8 +197,12 @@ std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) 
 std::optional<Shortfall> collapse_after(Trials& trials,
                                         const std::vector<std::string>& settings,
                                         const Burst& burst) {
-  return trials.reduced(trials.reduction_for(settings, Likeness::kBusyParts),
-                        [&] { return collapse_in_runs(trials, settings, burst); });
+  try {
+    return trials.reduced(trials.reduction_for(settings, Likeness::kBusyParts),
+                          [&] { return collapse_in_runs(trials, settings, burst); });
+  } catch (const ScriptError& error) {
+    return trials.failed_in_script("of a burst " + name_of_trial(settings), error);
+  }
 }
 
 }  // namespace napkin::planning

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "planning/judgement.h"
 #include "planning/remedies/variant_runs.h"
 #include "planning/settled_start.h"
 #include "planning/trials.h"
@@ -133,6 +134,8 @@ void try_settled_start(LoadRequest scenario,
       result.notices.merge(cold_start_notices(result, settled, settings));
     } catch (const ScenarioError&) {
       return;  // another key needs the written size of a fleet
+    } catch (const ScriptError& error) {
+      report.weaknesses.notices.add(notice_of_script(name_of_trial(settings), error));
     }
   }
 }
@@ -172,6 +175,10 @@ void explain(const LoadRequest& scenario,
           report.events_of_facts += other->events;
         } catch (const ScenarioError&) {
           continue;  // a later entry needs this one, or the value is beyond the bounds of its key
+        } catch (const ScriptError& error) {
+          report.weaknesses.notices.add(notice_of_script(
+              trial.without ? "without " + trial.without->text : name_of_trial({trial.setting}),
+              error));
         }
       }
       if (other && other->complete) {

@@ -207,6 +207,9 @@ class FixSearch {
       return observation_of(one);
     } catch (const ScenarioError&) {
       return {};  // another key limits this one
+    } catch (const ScriptError& error) {
+      static_cast<void>(trials_.failed_in_script(name_of_trial(settings), error));
+      return {};
     }
   }
 

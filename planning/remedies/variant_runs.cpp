@@ -216,6 +216,9 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
     run = runner_.run(variant, kStudyOfCheck.with_effort(effort, effort), {});
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
+  } catch (const ScriptError& error) {
+    notices_.add(notice_of_script(name_of_trial(settings), error));
+    return {};
   }
   effort_ += {.variants = confirms ? 0U : 1U, .runs = run.replications, .events = run.events};
   later_events_ += run.later_run.events;

@@ -33,6 +33,9 @@ class VariantRuns {
 
   [[nodiscard]] const SearchEffort& effort() const { return effort_; }
 
+  /// They name the variants that a script has ended.
+  [[nodiscard]] const Notices& notices() const { return notices_; }
+
   /// The events of running on past the written end. They do not count against the patience of the
   /// search, which would otherwise try fewer changes in a system with slow processes.
   [[nodiscard]] std::uint64_t later_events() const { return later_events_; }
@@ -63,6 +66,7 @@ class VariantRuns {
   std::uint32_t replications_ = 1;
   std::uint64_t later_events_ = 0;
   SearchEffort effort_;
+  Notices notices_;
 };
 
 }  // namespace napkin::planning

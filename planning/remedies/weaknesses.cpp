@@ -127,6 +127,7 @@ Weaknesses find_weaknesses(const LoadRequest& scenario,
   } catch (const SearchStopped& stop) {
     found.stop_reason = stop.what();
   }
+  found.notices = runs.notices();
   found.effort = runs.effort();
   found.effort.events += runs.later_events();
   return found;

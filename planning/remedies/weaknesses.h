@@ -26,6 +26,7 @@ struct Weaknesses : Advice {
   std::size_t close_calls = 0;   ///< givens after whose change an objective is undecided
   SearchEffort effort{};
   std::string stop_reason{};
+  Notices notices{};  ///< about its variants
 };
 
 /// Looks for remedies if `result` has objectives to mend, and for cliffs if it passes.

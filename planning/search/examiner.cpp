@@ -82,6 +82,9 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
     return *miss;
   }
   Examination& one = known_[{fleet, duty.size}];
+  if (one.error) {
+    throw ScriptError(*one.error);
+  }
   if (!is_screen && std::exchange(one.is_of_slice, false)) {
     one.outcome = {};
     one.passed.erase("objectives");
@@ -90,6 +93,17 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
       (one.rigour > Rigour::kScreen || one.suspicions == failed_tests_.size())) {
     return one;
   }
+  try {
+    run_tests(one, fleet, duty, rigour);
+  } catch (const ScriptError& error) {
+    one.error = error;
+    throw;
+  }
+  return one;
+}
+
+void Examiner::run_tests(Examination& one, const Settings& fleet, const Duty& duty, Rigour rigour) {
+  const bool is_screen = rigour == Rigour::kScreen;
   one.settings = joined(duty.settings, fleet);
   one.outcome.doubt_allowed = duty.doubt_allowed;
   const auto test = [&](const std::string& name, bool is_wanted, const auto& run) {
@@ -128,7 +142,6 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
   one.is_of_slice = one.is_of_slice && (!has_objectives || one.outcome.verdict == Verdict::kMet);
   one.rigour = rigour;
   one.suspicions = failed_tests_.size();
-  return one;
 }
 
 /// One run of a day has no interval. If its values hold, a run at the peak decides.

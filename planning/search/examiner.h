@@ -45,9 +45,10 @@ struct Examination {
   std::shared_ptr<const RunResult> run{};  ///< without a failure
   std::optional<MachineMisfit> misfit{};
   std::optional<AvailabilityReport> availability{};
-  std::set<std::string> passed{};  ///< the tests so far
-  std::size_t suspicions = 0;      ///< of the examiner, at the last test
-  bool is_of_slice = false;        ///< `run` is, and no run of the whole system has missed
+  std::set<std::string> passed{};      ///< the tests so far
+  std::size_t suspicions = 0;          ///< of the examiner, at the last test
+  bool is_of_slice = false;            ///< `run` is, and no run of the whole system has missed
+  std::optional<ScriptError> error{};  ///< that has ended its tests
 };
 
 /// Tests fleets against all conditions: the objectives, the failures, a burst and the availability.
@@ -57,7 +58,7 @@ class Examiner {
   /// `trials` must outlive it. Throws ScenarioError.
   Examiner(Trials& trials, Conditions conditions);
 
-  /// Throws ScenarioError and SearchStopped.
+  /// Throws ScenarioError, ScriptError and SearchStopped.
   const Examination& examine(const Settings& fleet, const Duty& duty, Rigour rigour);
 
   /// A miss at this duty or a smaller one; null if none is known.
@@ -76,6 +77,7 @@ class Examiner {
   [[nodiscard]] const SurvivalTest& survival() const { return survival_; }
 
  private:
+  void run_tests(Examination& one, const Settings& fleet, const Duty& duty, Rigour rigour);
   void test_objectives(Examination& one, Rigour rigour);
   [[nodiscard]] bool screen_on_slice(Examination& one);
   void test_availability(Examination& one, const Settings& settings);

@@ -212,7 +212,13 @@ bool FleetSearch::take_step(std::size_t rank, Rigour rigour) {
 }
 
 void FleetSearch::examine(Configuration& one, Rigour rigour) {
-  note(one, examiner_.examine(settings(one), question_.duty, rigour));
+  try {
+    note(one, examiner_.examine(settings(one), question_.duty, rigour));
+  } catch (const ScriptError& error) {  // that says nothing about the other configurations
+    one.shortfall = examiner_.trials().failed_in_script(name_of_trial(settings(one)), error);
+    one.state = State::kMissed;
+    one.is_of_slice = false;
+  }
   one.rigour = rigour;
   misses_ += one.state == State::kMet ? 0 : 1;
 }

@@ -60,6 +60,9 @@ std::string trouble_text(const planning::Shortfall& shortfall) {
                                            : "without " + shortfall.failure,
                        trouble.empty() ? "no run confirms the load" : trouble);
   }
+  if (!shortfall.script_error.empty()) {
+    return "a script fails";
+  }
   if (const std::optional<ExpectationResult>& unmet = shortfall.unmet;
       unmet && (unmet->verdict == Verdict::kMissed || !(shortfall.overload || shortfall.full))) {
     if (unmet->invalid == NoticeCode::kLaterOverload) {

@@ -339,6 +339,7 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
                                 [&notice](const auto& one) { return describes(notice, one); });
   });
   std::ranges::for_each(folded_notices(others, "napkin run -v"), say);
+  std::ranges::for_each(folded_notices(report.weaknesses.notices, "--json"), say);
   if (const std::string skipped = skipped_text(report.result); !skipped.empty()) {
     say(skipped);
   }
@@ -384,6 +385,7 @@ Json why_json(const planning::WhyReport& report) {
                       {"notices", notices_json(report.asked().notices)},
                       {"schema_version", 1},
                       {"stop_reason", report.stop_reason},
+                      {"trial_notices", notices_json(found.notices)},
                       {"untried", static_cast<std::uint64_t>(found.untried)},
                       {"variants", found.effort.variants}};
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <stdexcept>
+#include <string>
 
 namespace napkin {
 
@@ -10,6 +11,12 @@ namespace napkin {
 class ScriptError final : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
+
+  /// The place and the message, without the quoted source.
+  [[nodiscard]] std::string first_line() const {
+    const std::string text = what();
+    return text.substr(0, text.find('\n'));
+  }
 };
 
 }  // namespace napkin

@@ -33,6 +33,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kCutOff, "cut_off", NoticeWeight::kInvalid},
     {NoticeCode::kLaterOverload, "later_overload", NoticeWeight::kInvalid},
     {NoticeCode::kFailsAnyway, "fails_anyway", NoticeWeight::kFinding},
+    {NoticeCode::kScriptError, "script_error", NoticeWeight::kDoubt},
     {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},
     {NoticeCode::kAssumedValue, "assumed_value", NoticeWeight::kDoubt},
     {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kDoubt},

@@ -15,6 +15,7 @@ enum class NoticeCode : std::uint8_t {
   kCutOff,
   kLaterOverload,
   kFailsAnyway,
+  kScriptError,
   kIgnoredSetting,
   kAssumedValue,
   kMissingRecipients,
