@@ -28,6 +28,10 @@ Table::Cell verdict_cell(Verdict verdict) {
                                        : Table::Cell{"inconclusive", Colour::kYellow};
 }
 
+bool has_script_error(const Survival& one) {
+  return !one.shortfall.script_error.empty();
+}
+
 bool stays_slow(const planning::Outage& outage) {
   return outage.slow > outage.failed && outage.unanswered == outage.still_harmed;
 }
@@ -79,7 +83,8 @@ void add_causes(const std::vector<Survival>& cases, Findings& answer) {
   answer.say(std::ranges::any_of(cases, needs_runs)
                  ? "A larger --effort would decide the inconclusive cases."
                  : "");
-  answer.say(find_in(cases, Verdict::kMissed, &Survival::verdict) == nullptr
+  answer.say(find_in(cases, Verdict::kMissed, &Survival::verdict) == nullptr ||
+                     std::ranges::any_of(cases, has_script_error)
                  ? ""
                  : "With --fix, plan searches for changes and tests them.");
 }
@@ -141,6 +146,14 @@ Table table_of(const std::vector<Survival>& survivals) {
                {"afterwards", Table::Align::kLeft, 16}});
   for (const Survival& one : survivals) {
     const planning::Outage& outage = one.outage;
+    if (has_script_error(one)) {
+      table.add_row({{printable(one.failure.text())},
+                     verdict_cell(one.verdict),
+                     {"-"},
+                     {"-"},
+                     {"a script fails"}});
+      continue;
+    }
     table.add_row({{printable(one.failure.text())},
                    verdict_cell(one.verdict),
                    {has_end(outage)       ? length_text(outage.length)
@@ -188,6 +201,10 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   if (report.without_failure) {
     return fmt::format("The design fails even without any loss, so mend that first: {}.",
                        trouble_text(*report.without_failure));
+  }
+  if (const auto failed = std::ranges::count_if(report.cases, has_script_error); failed > 0) {
+    return fmt::format(
+        "A script fails after {}, in {} of {} cases.", question, failed, report.cases.size());
   }
   const std::int64_t met = count(Verdict::kMet);
   const std::int64_t open = count(Verdict::kInconclusive);

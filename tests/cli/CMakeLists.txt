@@ -57,6 +57,11 @@ napkin_add_sampled_test(Commands.ShareOneSteadyState
 napkin_add_sampled_test(Commands.KeepTheirAnswersAndEvents
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/recorded_answers.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Commands.KeepTheirAnswersAndEvents)
+add_test(NAME Commands.JudgeAsCheckDoes
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/one_study.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Generated.CommandsJudgeAlike
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generators/one_verdict.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Commands.JudgeAsCheckDoes Generated.CommandsJudgeAlike)
 napkin_add_sampled_test(Verdicts.HoldAfterTheRun
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/after_the_run.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Verdicts.HoldAfterTheRun)

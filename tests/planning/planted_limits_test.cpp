@@ -101,7 +101,7 @@ TEST(PlantedLimit, OfAGarbageCollectorHasItsSizeInAPlan) {
   Trials trials(
       {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
        .runner = campaign.runner(),
-       .effort = 100'000});
+       .study = {.standard = Standard::kPlan, .effort = 100'000}});
   const CapacityReport report = find_capacity(trials, "load");
   EXPECT_NEAR(report.answer.limits().at(0).full_at, system.limit, 0.05 * system.limit);
 }

@@ -57,8 +57,8 @@ expect: [p50(get) < 1s]
     };
     return run_study(plan,
                      {.go_on = go_on, .machine = [&wall] { return MachineUse{wall}; }},
-                     1'000'000,
-                     {.fault_runs = FaultRuns::kSeveral, .keeps_verdict_at_wall = true});
+                     {.fault_runs = FaultRuns::kSeveral, .effort = 1'000'000},
+                     {.keeps_verdict_at_wall = true});
   };
   const RunResult result = until_run(3);
   EXPECT_TRUE(result.complete);
