@@ -35,6 +35,33 @@ double requests_per_second(const ScenarioPlan& plan) {
   return requests_of(Traffic(plan));
 }
 
+/// A quota saves in quiet hours what it spends in busy ones. If the load stays at its peak, the
+/// quota must grow by as much, so that it is as full as over whole days.
+std::vector<KeyChange> quotas_at_peak(const ScenarioPlan& plan, const SystemModel& model) {
+  const Traffic peak = Traffic::at_peak(plan);
+  std::vector<KeyChange> changes;
+  for (const ComponentModel& component : model.components()) {
+    double at_peak = 0;
+    double mean = 0;
+    for (const Traffic::Operation& operation : peak.operations_of(*component.part)) {
+      at_peak += operation.requests;
+      mean += operation.requests * operation.saved_share;
+    }
+    for (const auto& limit : component.limits) {
+      if (limit.value->saves_for == 0s || mean <= 0 || mean >= at_peak) {
+        continue;
+      }
+      constexpr double kLimitMax = 1e9;
+      const Node written = component.part->node.at(limit.value->key);
+      if (const Parsed<Quantity> count = parse_quantity(written.text(), QuantityKind::kCount)) {
+        const double raised = std::min(count->value * at_peak / mean, kLimitMax);
+        changes.push_back({limit.key, fmt::format("{:.0f}", raised)});
+      }
+    }
+  }
+  return changes;
+}
+
 /// True if the load, the system and the objectives are the same all the time.
 bool is_unchanging(const ScenarioPlan& plan) {
   const bool changes = std::ranges::any_of(SystemModel(plan).loads(), [](const LoadShape* load) {
@@ -253,13 +280,19 @@ bool fit_whole_run(ScenarioPlan& plan, bool keeps_length) {
 std::vector<std::string> peak_settings(const ScenarioPlan& plan, const PeakWindow& window) {
   const SystemModel model(plan);
   std::vector<KeyChange> changes;
+  bool holds_all = true;
   for (const LoadShape* const load : model.loads()) {
     if (window.holds_curves || load->peak_after(plan.keys.run.warm_up.length) > window.until) {
       changes = joined(std::move(changes), load->hold_peak);
+    } else {
+      holds_all = holds_all && load->hold_peak.empty();
     }
     if (const std::optional<KeyChange> spikes = moved_spikes(*load, plan, window)) {
       changes.push_back(*spikes);
     }
+  }
+  if (holds_all && has_curve_of_load(plan)) {
+    changes = joined(std::move(changes), quotas_at_peak(plan, model));
   }
   return settings_of(changes);
 }

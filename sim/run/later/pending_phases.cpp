@@ -304,8 +304,14 @@ void add_on_calendar(const SlowProcesses& phases, Duration skipped, SlowProcesse
 
 std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResult& result) {
   SlowProcesses all(result.warm_up, result.duration);
+  const std::vector<ResourceForecast> quotas = quotas_of_whole_days(plan);
   for (const SlowProcess& declared : result.slow_processes) {
-    all.add(declared);
+    const auto is_its_quota = [&declared](const ResourceForecast& one) {
+      return declared.type == PhaseType::kAllowanceEnds && one.part->name == declared.subject;
+    };
+    if (std::ranges::none_of(quotas, is_its_quota)) {
+      all.add(declared);
+    }
   }
   add_credits(result, all);
   // These processes stand still in a jump.

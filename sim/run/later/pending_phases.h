@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "sim/model/steady_loads.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 #include "sim/stats/slow_process.h"
@@ -39,6 +40,10 @@ void add_calculated_overloads(const ScenarioPlan& plan,
 /// the quotas that whole days spend. No later run reaches these phases, because its load stays.
 [[nodiscard]] std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan,
                                                      const RunResult& result);
+
+/// If the run has only a part of a day: the quotas whose use over whole days the arithmetic knows.
+/// The hours of the run say nothing about them.
+[[nodiscard]] std::vector<ResourceForecast> quotas_of_whole_days(const ScenarioPlan& plan);
 
 /// Adds the times at which the users' own algorithms may begin to act differently.
 void add_script_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all);

@@ -12,6 +12,7 @@
 #include "sim/model/system_model.h"
 #include "sim/run/intentions.h"
 #include "sim/run/later/pending_phases.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin {
 
@@ -67,7 +68,7 @@ PartNames parts_at_their_bound(const ScenarioPlan& plan, const RunResult& result
   return names;
 }
 
-/// The resources that certainly get more than they can do, also with the largest fleet that an
+/// The resources that certainly get more than they can sustain, also with the largest fleet that an
 /// autoscaler allows. A part `at_bound` gets at least the share that the fullest limiter passes.
 std::vector<ResourceForecast> certain_overloads(const Traffic& traffic, const PartNames& at_bound) {
   std::vector<ResourceForecast> loads = steady_loads(traffic).known;
@@ -88,8 +89,9 @@ std::vector<ResourceForecast> certain_overloads(const Traffic& traffic, const Pa
       one.bound.may_be_less = false;
     }
   }
-  std::erase_if(loads,
-                [](const ResourceForecast& one) { return one.load <= 1 || one.bound.may_be_less; });
+  std::erase_if(loads, [](const ResourceForecast& one) {
+    return one.load <= (one.rejects ? 1 : kBusyMost) || one.bound.may_be_less;
+  });
   return loads;
 }
 
@@ -141,18 +143,38 @@ std::optional<SlowProcess> overload_in_rest(const ResourceForecast& resource,
   if (!first || *first <= end_of_run) {
     return std::nullopt;
   }
-  return SlowProcess{.next_phase = *first,
-                     .harm_least = resource.rejects ? excess / requests : 1,
-                     .detail = "overloads " + resource.name};
+  return SlowProcess{
+      .next_phase = *first,
+      .harm_least = resource.rejects ? excess / requests : 1,
+      .detail = (resource.load < 1 ? "nearly fills " : "overloads ") + resource.name};
 }
 
-}  // namespace
-
-std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult& result) {
+Duration longest_day(const ScenarioPlan& plan) {
   Duration day{0};
   for (const ScenarioPlan::Part& part : plan.parts) {
     day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
   }
+  return day;
+}
+
+}  // namespace
+
+std::vector<ResourceForecast> quotas_of_whole_days(const ScenarioPlan& plan) {
+  const Duration day = longest_day(plan);
+  const auto is_planned = [](const TimelineEntry& one) { return one.kind->traits.is_planned; };
+  if (day <= plan.keys.run.duration || std::ranges::any_of(plan.keys.timeline, is_planned)) {
+    return {};
+  }
+  std::vector<ResourceForecast> quotas = steady_loads(Traffic::at_peak(plan)).known;
+  std::erase_if(quotas, [day](const ResourceForecast& one) {
+    return one.part == nullptr || saving_time_of(one) < day || one.bound.may_be_more ||
+           (one.load > 1 && one.bound.may_be_less);
+  });
+  return quotas;
+}
+
+std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult& result) {
+  const Duration day = longest_day(plan);
   if (day <= result.duration || expects_overload(plan)) {
     return {};
   }
