@@ -206,12 +206,24 @@ void FaultTrials::run_healthy() {
       compared_.duration < until ? std::min(failure_time_, compared_.duration / 3) : failure_time_;
 }
 
+/// As in a trial, counts cover the whole run, and other objectives the time after the failure.
 RunResult FaultTrials::run_without_failure() {
-  CompiledScenario scenario = trials_->load_for(
-      joined(settings_, without_spikes_), {}, failure_time_, failure_time_ + measured_);
+  const Time until = failure_time_ + measured_;
+  CompiledScenario scenario =
+      trials_->load_for(joined(settings_, without_spikes_), {}, warm_up_, until);
   scenario.plan.skips_copies_before = time_for_shrinking(plan_);
   select_objectives(scenario.plan);
-  return trials_->run_on(scenario, nullptr);
+  const auto next = [until](Time now, const Pacing::Look&) {
+    return now < until ? std::optional(until) : std::nullopt;
+  };
+  const Pacing pacing{.first_pause = failure_time_, .next_pause = next, .is_total = covers_outage};
+  CompiledScenario once = scenario;
+  RunResult control = trials_->run_on(once, &pacing);
+  const LoadTrial judged = judge_trial(control);
+  if (judged.verdict == Verdict::kInconclusive && !judged.holds) {  // as many runs as a close trial
+    return trials_->follow(scenario, pacing, [] { return false; }, false);
+  }
+  return control;
 }
 
 double FaultTrials::events_of_trial() const {

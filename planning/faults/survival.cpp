@@ -135,9 +135,11 @@ bool has_same_flaw(const Survival& one, const Shortfall& anyway) {
   if (own.overload && anyway.overload) {
     return own.overload->component == anyway.overload->component;
   }
+  // A count includes the rest of a change, whether a run has measured it or has run on for it.
   const bool is_same_objective = own.broken && anyway.broken &&
                                  own.broken->text == anyway.broken->text &&
-                                 own.broken->invalid == anyway.broken->invalid;
+                                 (own.broken->invalid == anyway.broken->invalid ||
+                                  is_among(own.broken->measure.function, "failed lost"));
   const bool is_same_part = own.full && anyway.full && own.full->name == anyway.full->name;
   return !one.outage.is_lasting && !own.overload && (is_same_objective || is_same_part);
 }
