@@ -89,11 +89,14 @@ Checked check_scenario(const CheckArguments& arguments,
   }
   std::string trouble;
   if (folder) {
+    // Unlike those of `run`, these files list the line about stability among the objectives.
+    auto objectives = std::exchange(run.result.expectations, verdict_lines(run.result));
     trouble = try_to_write_results(
         run.result,
         run.performance,
         *folder,
         {.force = arguments.folder.force, .bytes_max = loaded.plan.keys.run.budget.output});
+    run.result.expectations = std::move(objectives);
     std::fputs(trouble.c_str(), stderr);
   }
   const int status = check_status_of(run.result);
@@ -195,6 +198,17 @@ std::vector<Checked> check_table(const CheckArguments& arguments,
   return checked;
 }
 
+void refuse_table_without_verdicts(const ScenarioPlan& plan, std::span<const Checked> rows) {
+  if (rows.size() == plan.cases.size() &&
+      std::ranges::all_of(rows, judges_nothing, &Checked::scenario)) {
+    Diagnostics diagnostics;
+    diagnostics.error(plan.root.at("cases"),
+                      "the table has no expected value, and the scenario no objective",
+                      "add a column such as p99(page) within 10%, or write expect:");
+    diagnostics.throw_if_any();
+  }
+}
+
 /// `earlier` is empty, or has the verdicts of the first pass.
 std::vector<Checked> check_once(const CheckArguments& arguments,
                                 const std::string& file,
@@ -251,14 +265,7 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     }
     std::vector<Checked> checked = check_table(arguments, scenario, rows, how, earlier);
     std::ranges::for_each(checked, mark);
-    if (rows.size() == loaded.plan.cases.size() &&
-        std::ranges::all_of(checked, judges_nothing, &Checked::scenario)) {
-      Diagnostics diagnostics;
-      diagnostics.error(loaded.plan.root.at("cases"),
-                        "the table has no expected value, and the scenario no objective",
-                        "add a column such as p99(page) within 10%, or write expect:");
-      diagnostics.throw_if_any();
-    }
+    refuse_table_without_verdicts(loaded.plan, checked);
     return checked;
   } catch (const ScenarioError& error) {
     print_mistakes(error);

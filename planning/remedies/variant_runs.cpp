@@ -83,7 +83,8 @@ Experiments::Goals objectives_to_mend(const RunResult& result) {
   };
   Experiments::Goals goals =
       all_that([](const ExpectationResult& one) { return one.verdict == Verdict::kMissed; });
-  if (goals.empty()) {
+  // A miss that running on has found is mended in the longer run that shows it.
+  if (goals.empty() && result.later_run.settings_of_miss.empty()) {
     goals = all_that(
         [](const ExpectationResult& one) { return one.invalid == NoticeCode::kLaterOverload; });
   }

@@ -380,7 +380,7 @@ Json document(const RunResult& result) {
                       {"episodes", collected(result.episodes, episode)},
                       {"events", result.events},
                       {"events_pending_max", result.events_pending_maximum},
-                      {"expectations", collected(verdict_lines(result), expectation)},
+                      {"expectations", collected(result.expectations, expectation)},
                       {"fingerprint", result.fingerprint},
                       {"incomplete_reason", result.incomplete_reason},
                       {"operations", operations(result)},

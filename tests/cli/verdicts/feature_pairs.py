@@ -84,7 +84,7 @@ class LaterFleets(Pairs):
 
     def test_a_capacity_is_not_averaged_over_the_time_before_a_loss(self):
         answer = self.napkin(0, "plan --max load --effort 0 --kill web@15s", WEB, "expect=[p90(view) < 200ms]")
-        self.assertRegex(answer, r"web \d+% (9\d(\.\d)?|10\d)/s 100/s")
+        self.assertRegex(answer, r"web without web\[0\] \d+% (9\d(\.\d)?|10\d)/s 100/s")
 
     def test_why_says_that_the_written_load_was_multiplied(self):
         self.assertRegex(self.napkin(1, "why --load 5x --duration 8s", WEB),

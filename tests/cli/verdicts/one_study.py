@@ -116,6 +116,20 @@ expect: [failed(write) < 60]
             self.napkin(0, "check", self.SYSTEM, roll, "expect=[failed(write) < 1000]")
             self.napkin(0, "check", self.SYSTEM, roll, "expect=['failed(write, 0s..30s) < 60']")
 
+    def test_survive_does_not_blame_a_loss_for_the_failures_of_a_roll(self):
+        system = """
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: web.buy}
+  web: {kind: service, replicas: 2, on: {buy: [{work: 2ms}, {call: db.write, timeout: 300ms}]}}
+  db: {kind: sql, shards: 4, replicas: 1}
+timeline: [{at: 17s, do: db.roll, with: {start_up: 15s}}]
+run: {duration: 20s}
+expect: [failed(buy) < 200]
+"""
+        answer = self.answer(1, "plan --survive web", system)
+        self.assertIn("failed(buy) < 200: 300", answer["without_failure"])
+        self.assertEqual({case["fails_anyway"] for case in answer["cases"]}, {True})
+
 
 class PartOfADay(Commands):
     # One server does 100/s. The run begins at night.
@@ -139,6 +153,26 @@ expect: [error_rate(view) < 1%]
         # The mean is about 150/s, or 13M a day.
         self.assertIn("spends the allowance of gate", self.napkin(3, "run", self.SYSTEM, "gate.per=1d", "gate.limit=10M"))
         self.napkin(0, "run", self.SYSTEM, "gate.per=1d", "gate.limit=20M")
+
+    def test_a_fleet_that_is_nearly_full_at_the_peak_is_not_met(self):
+        self.assertIn("nearly fills web", self.napkin(3, "run", self.SYSTEM, "scaler.to=3", "users.arrivals.daily.peak=294/s"))
+
+    def test_the_hour_of_the_run_does_not_decide_about_a_quota(self):
+        # Half of the day at 10/s and half at 2/s use 518k requests, 80% of the quota. The peak alone would use 864k.
+        system = """
+components:
+  users: {kind: clients, arrivals: {daily: {peak: 10/s, shape: SHAPE}}, calls: gate.pass}
+  gate: {kind: limiter, limit: 648k, per: 1d}
+run: {duration: 5min}
+expect: [error_rate(pass) < 1%]
+""".replace("SHAPE", str([1] * 12 + [5] * 12))
+        for start in ("3h", "11h", "15h"):
+            with self.subTest(start):
+                hour = f"users.arrivals.daily.start={start}"
+                self.napkin(0, "check", system, hour)
+                self.assertIn("80% busy", self.napkin(0, "run", system, hour))
+                self.assertRegex(self.napkin(0, "plan --max load --effort 0", system, hour), r"gate \(limit\) \d+% 12[4-6]%")
+                self.napkin(3, "check", system, hour, "gate.limit=480k")
 
     def test_a_limiter_may_cut_the_peak_within_the_objective(self):
         self.napkin(3, "run", self.SYSTEM, "gate.limit=200")
