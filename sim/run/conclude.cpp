@@ -293,13 +293,14 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   pool_equal_servers(plan, result);
   average_over_whole_days(plan, result);
   result.states = lasting_states(result);
+  for (Overload& overload : result.overloads) {  // before the bottleneck copies one
+    overload.is_expected = is_described(plan, result, overload);
+  }
   result.bottleneck = find_bottleneck(plan, result);
-  if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
+  if (std::optional<Overload> hidden = hidden_overload(plan, result)) {
+    hidden->is_expected = is_described(plan, result, *hidden);
     result.overloads.push_back(*hidden);
     result.bottleneck = find_bottleneck(plan, result);
-  }
-  for (Overload& overload : result.overloads) {
-    overload.is_expected = is_described(plan, result, overload);
   }
   note_cache_states(plan, result);
   warn_of_space(plan, result);

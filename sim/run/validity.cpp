@@ -13,7 +13,6 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
-#include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
 #include "sim/run/intentions.h"
 #include "sim/spec/timeline_entry.h"
@@ -57,11 +56,10 @@ std::vector<TimelineEvent> events_of_all(std::span<const RunResult> replications
   return events;
 }
 
+/// The target of a partition names a zone on each side.
 bool is_place(const ScenarioPlan& plan, const std::string& target) {
   return std::ranges::count(plan.data_centre_names(), target) > 0 ||
-         std::ranges::any_of(plan.regions, [&target](const ScenarioPlan::Region& region) {
-           return std::ranges::count(zones_of(region), target) > 0;
-         });
+         target.find(".zone[") != std::string::npos;
 }
 
 /// A drill that did not happen proves nothing.
