@@ -11,6 +11,7 @@
 
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
+#include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/script_error.h"
 #include "sim/base/text.h"

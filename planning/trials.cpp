@@ -8,12 +8,14 @@
 
 #include "planning/changing_load.h"
 #include "planning/judgement.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/intentions.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::planning {

@@ -14,6 +14,7 @@
 #include "import/formats/span_meaning.h"
 #include "sim/base/mix.h"
 #include "sim/base/parse_number.h"
+#include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/table/json_stream.h"
 #include "sim/table/request_rules.h"

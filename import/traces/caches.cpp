@@ -10,6 +10,7 @@
 
 #include "import/traces/key_fit.h"
 #include "sim/base/numbers.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/cache_model.h"
 #include "sim/random/laws.h"

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "sim/base/numbers.h"
+#include "sim/base/quantity.h"
 #include "sim/model/popularity.h"
 #include "sim/random/laws.h"
 

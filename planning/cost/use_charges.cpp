@@ -9,6 +9,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/model/managed_price.h"
+#include "sim/model/system_model.h"
 #include "sim/spec/part_owner.h"
 
 namespace napkin::planning {

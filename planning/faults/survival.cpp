@@ -14,6 +14,7 @@
 #include "planning/settled_start.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/load_parameter.h"
 
 namespace napkin::planning {

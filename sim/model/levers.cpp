@@ -12,6 +12,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/model/text_position.h"
 #include "sim/scenario/library.h"
 #include "sim/spec/part_owner.h"

@@ -9,6 +9,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/kernel/time.h"
 #include "sim/measure/measure_table.h"
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/parse_number.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 
 namespace napkin {
 

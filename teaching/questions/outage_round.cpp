@@ -12,6 +12,7 @@
 #include "sim/compile/written_component.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/places.h"
+#include "sim/spec/fault.h"
 #include "sim/yaml/loader.h"
 #include "sim/yaml/yaml_text.h"
 #include "teaching/questions/design_rules.h"

@@ -1,6 +1,7 @@
 #include "models/components/cache/options.h"
 
 #include "models/components/cache/map.h"
+#include "sim/base/printable.h"
 
 namespace napkin::components {
 

@@ -5,6 +5,7 @@
 
 #include "models/components/key_value/cluster/ring_builder.h"
 #include "models/components/key_value/versions.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/stats/decision_holdups.h"
 
 namespace napkin::components {

@@ -5,6 +5,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/model/first_traffic.h"
 #include "sim/model/steady_loads.h"
 
