@@ -33,7 +33,8 @@ def is_about(printed: str, shown: str) -> bool:
 
 
 def printed_value(output: str, measure: str, shown: str) -> str:
-    rows = [line for line in output.splitlines() if f" {measure} " in line]
+    """The summary, which begins with a count, may name the measure too."""
+    rows = [line for line in output.splitlines() if f" {measure} " in line and not line[:1].isdigit()]
     value = " ".join(rows[-1].split()[-len(shown.split()):]) if rows else ""
     if value != "failed" and not re.search(r"\d", value):
         raise RenewError(f"expected a value of {measure} such as {shown}, found none in:\n{output}")
