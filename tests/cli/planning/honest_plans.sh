@@ -125,7 +125,7 @@ answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.y
 answers 4 '^Unconfirmed, .* The search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
   --exact --page page.html
 grep -q 'Unconfirmed' page.html || fail "the page is missing"
-answers 4 '^Unconfirmed, by arithmetic: after the worst loss.* The search was stopped' plan tight.yaml --survive web --max-events 1k
+answers 4 '^Unconfirmed, by arithmetic: without web.0., .* The search was stopped' plan tight.yaml --survive web --max-events 1k
 answers 4 '^No result: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
   --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"

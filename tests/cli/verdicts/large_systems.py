@@ -106,7 +106,7 @@ expect: [p99(get) < 100ms]
 
     def test_a_stopped_search_keeps_its_best_answer(self):
         for question, finding in (("--max load", "web is full at 18800/s"),
-                                  ("--survive zone", "after the worst loss, no part is busier than web, at 81%"),
+                                  ("--survive zone", "without us.zone[0], no part is busier than web, at 81%"),
                                   ("--fix --for load=20k/s", "web.replicas=59, at $"),
                                   ("--min cost --vary web.replicas=20..40", "web.replicas=30, at $")):
             with self.subTest(question):
