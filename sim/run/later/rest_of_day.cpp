@@ -102,6 +102,7 @@ std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
   constexpr std::int64_t kSamples = 48;
   std::vector<DaySample> samples;
   std::vector<Time> times;
+  times.reserve(kSamples + plan.parts.size());
   for (std::int64_t index = 0; index < kSamples; ++index) {
     times.push_back(day / kSamples * index);
   }

@@ -63,7 +63,8 @@ class LaterMiss(Commands):
     def test_a_pull_request_fails_only_if_it_is_new(self):
         harmless = design("cron").replace("wait: 15s", "wait: 15ms")
         self.assertEqual(self.against_base(3, harmless, design("cron")), {"objective p99(view) < 100ms": "undecided"})
-        self.assertEqual(self.against_base(0, design("cron"), design("cron").replace("timeout: 60s", "timeout: 70s")), {})
+        changed = design("cron").replace("timeout: 60s", "timeout: 70s")
+        self.assertEqual(self.against_base(0, design("cron"), changed), {})
 
     def test_why_explains_it_in_the_longer_run(self):
         answer = self.answer(3, "why", design("quota"))
@@ -151,11 +152,13 @@ expect: [error_rate(view) < 1%]
 
     def test_a_quota_must_last_for_the_whole_days(self):
         # The mean is about 150/s, or 13M a day.
-        self.assertIn("spends the allowance of gate", self.napkin(3, "run", self.SYSTEM, "gate.per=1d", "gate.limit=10M"))
+        self.assertIn("spends the allowance of gate",
+                      self.napkin(3, "run", self.SYSTEM, "gate.per=1d", "gate.limit=10M"))
         self.napkin(0, "run", self.SYSTEM, "gate.per=1d", "gate.limit=20M")
 
     def test_a_fleet_that_is_nearly_full_at_the_peak_is_not_met(self):
-        self.assertIn("nearly fills web", self.napkin(3, "run", self.SYSTEM, "scaler.to=3", "users.arrivals.daily.peak=294/s"))
+        self.assertIn("nearly fills web",
+                      self.napkin(3, "run", self.SYSTEM, "scaler.to=3", "users.arrivals.daily.peak=294/s"))
 
     def test_the_hour_of_the_run_does_not_decide_about_a_quota(self):
         # Half of the day at 10/s and half at 2/s use 518k requests, 80% of the quota. The peak alone would use 864k.
@@ -171,7 +174,8 @@ expect: [error_rate(pass) < 1%]
                 hour = f"users.arrivals.daily.start={start}"
                 self.napkin(0, "check", system, hour)
                 self.assertIn("80% busy", self.napkin(0, "run", system, hour))
-                self.assertRegex(self.napkin(0, "plan --max load --effort 0", system, hour), r"gate \(limit\) \d+% 12[4-6]%")
+                self.assertRegex(self.napkin(0, "plan --max load --effort 0", system, hour),
+                                 r"gate \(limit\) \d+% 12[4-6]%")
                 self.napkin(3, "check", system, hour, "gate.limit=480k")
 
     def test_a_limiter_may_cut_the_peak_within_the_objective(self):
@@ -236,7 +240,8 @@ expect: [p50(get) < 50ms]
         text = self.napkin(0, "plan --min cost --vary web.replicas=1..3", self.SYSTEM)
         self.assertIn("web.replicas=2", text.split(". ")[0])
         self.assertIn("The trial with web.replicas=1 has failed in a script", text)
-        self.assertIn("The trial without web[0] has failed", self.napkin(2, ["plan", "--survive", "any 1 of web"], self.SYSTEM))
+        self.assertIn("The trial without web[0] has failed",
+                      self.napkin(2, ["plan", "--survive", "any 1 of web"], self.SYSTEM))
 
 
 unittest.main()
