@@ -52,11 +52,8 @@ std::vector<KeyChange> quotas_at_peak(const ScenarioPlan& plan, const SystemMode
         continue;
       }
       constexpr double kLimitMax = 1e9;
-      const Node written = component.part->node.at(limit.value->key);
-      if (const Parsed<Quantity> count = parse_quantity(written.text(), QuantityKind::kCount)) {
-        const double raised = std::min(count->value * at_peak / mean, kLimitMax);
-        changes.push_back({limit.key, fmt::format("{:.0f}", raised)});
-      }
+      const double raised = static_cast<double>(limit.value->quota) * at_peak / mean;
+      changes.push_back({limit.key, fmt::format("{:.0f}", std::min(raised, kLimitMax))});
     }
   }
   return changes;

@@ -138,7 +138,8 @@ Profile RateLimiter::profile(const Options& options) {
                               .use = Profile::Use::kFixed,
                               .each = 1e9 / rate,
                               .key = "limit",
-                              .saves_for = saving_time(options)});
+                              .saves_for = saving_time(options),
+                              .quota = options.limit});
   }
   profile.settings.push_back({"limit", QuantityKind::kCount});
   for (const CallReference& call : options.to) {

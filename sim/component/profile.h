@@ -133,7 +133,8 @@ struct Profile {
     std::string key{};          ///< that changes it, below `node` or else below the component
     bool is_of_callee = false;  ///< each instance of the callee has `size` units
     PoolScope scope = PoolScope::kComponent;
-    Duration saves_for{0};  ///< what it leaves unused within so long a time pays for a peak
+    Duration saves_for{0};   ///< what it leaves unused within so long a time pays for a peak
+    std::int64_t quota = 0;  ///< of a rate limiter: the value of `key`
   };
 
   /// The work, delays and calls in one lane follow each other. Lane 0 is the request itself.
