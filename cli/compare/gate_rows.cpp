@@ -215,11 +215,14 @@ double headroom_of(const ScenarioPlan& plan, const RunResult& result) {
     const Control* const scaler = autoscaler_of(plan, component.name);
     for (const InstanceResult& instance : component.instances) {
       const ResourceResult* const busiest = instance.busiest_resource();
-      level = std::max(
-          level,
-          busiest == nullptr || scaler != nullptr
-              ? 0
-              : std::max(times * busiest->utilisation, use_in_worst_state(result, *busiest).busy));
+      if (busiest == nullptr || scaler != nullptr) {
+        continue;
+      }
+      // The use of a daily quota is already that of whole days, so the peak adds nothing to it.
+      const bool is_of_days = busiest->saves_for > 0s && busiest->pool.has_value();
+      level = std::max({level,
+                        is_of_days ? 0 : times * busiest->utilisation,
+                        use_in_worst_state(result, *busiest).busy});
     }
     if (scaler != nullptr) {
       level = std::max(level, busy_instances(peak, *plan.find_part(component.name)) / scaler->to);

@@ -161,7 +161,7 @@ void compare_with_control(const RunResult& control, SurvivalReport& report) {
   }
 }
 
-/// A later miss without a failure is told once, and not again by each trial that foresees it.
+/// The report already names a later miss of the control run, so the trials do not repeat it.
 Notices notices_of_cases(const SurvivalReport& report) {
   Notices notices;
   for (const Survival& one : report.cases) {

@@ -125,6 +125,9 @@ StateUse use_in_worst_state(const RunResult& result, const ResourceResult& resou
   const double mean = resource.lasting().utilisation;
   const double measured = std::chrono::duration<double>(result.measured()).count();
   StateUse worst{mean};
+  if (resource.saves_for > Moment{0} && resource.pool) {
+    return worst;  // a daily quota has the use of whole days in each state
+  }
   for (const RunState& state : result.states) {
     if (const PooledUse load = use_in(resource, state);
         load.use > worst.busy && stands_out(load, mean, measured)) {

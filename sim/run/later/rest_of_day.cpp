@@ -8,6 +8,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/model/autoscaling.h"
+#include "sim/model/states.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/intentions.h"
@@ -39,6 +40,21 @@ double requests_of_sources(const Traffic& traffic) {
     requests += source.per_second;
   }
   return requests;
+}
+
+/// The time for which a limit saves what it leaves unused; 0 for any other resource.
+Duration saving_time_of(const ResourceForecast& resource) {
+  const auto* const limit =
+      find_in(resource.part->plan.profile.limits, resource.resource, &Profile::Limit::name);
+  return limit == nullptr ? Duration{0} : limit->saves_for;
+}
+
+Duration longest_day(const ScenarioPlan& plan) {
+  Duration day{0};
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
+  }
+  return day;
 }
 
 /// Behind a limiter, a load is only an upper bound. These parts have reached their bound in the
@@ -74,8 +90,10 @@ std::vector<ResourceForecast> certain_overloads(const Traffic& traffic, const Pa
   std::vector<ResourceForecast> loads = steady_loads(traffic).known;
   std::erase_if(loads, [](const ResourceForecast& one) { return one.part == nullptr; });
   double fullest_limiter = 1;
+  const Duration day = longest_day(traffic.plan());
   for (const ResourceForecast& one : loads) {
-    fullest_limiter = std::max(fullest_limiter, one.rejects ? one.load : 0);
+    const bool cuts_peak = one.rejects && saving_time_of(one) < day;  // a daily quota passes it
+    fullest_limiter = std::max(fullest_limiter, cuts_peak ? one.load : 0);
   }
   for (ResourceForecast& one : loads) {
     const Control* const scaler = autoscaler_of(traffic.plan(), one.part->name);
@@ -119,13 +137,6 @@ std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
   return samples;
 }
 
-/// The time for which a limit saves what it leaves unused; 0 for any other resource.
-Duration saving_time_of(const ResourceForecast& resource) {
-  const auto* const limit =
-      find_in(resource.part->plan.profile.limits, resource.resource, &Profile::Limit::name);
-  return limit == nullptr ? Duration{0} : limit->saves_for;
-}
-
 /// A backlog harms all requests. A limiter harms those that it rejects in the course of the day.
 /// Nothing if the run itself has had the overload, or if the peaks of its users do not coincide.
 std::optional<SlowProcess> overload_in_rest(const ResourceForecast& resource,
@@ -150,12 +161,22 @@ std::optional<SlowProcess> overload_in_rest(const ResourceForecast& resource,
       .detail = (resource.load < 1 ? "nearly fills " : "overloads ") + resource.name};
 }
 
-Duration longest_day(const ScenarioPlan& plan) {
-  Duration day{0};
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
+/// The fleets after the planned changes, without the servers that a fault has stopped for good.
+FleetSizes sizes_for_rest(const ScenarioPlan& plan, const RunResult& result) {
+  if (plan.keys.timeline.empty()) {
+    return {};
   }
-  return day;
+  std::vector<std::string> lost;
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.verb.harm == Harm::kRepairs) {
+      lost.clear();  // its target may name the same servers in another way
+    } else if (event.verb.harm == Harm::kStops && event.happened && !event.verb.is_moment &&
+               !plan.keys.timeline.at(event.entry).when.lasting) {
+      add_once(lost, event.target);
+    }
+  }
+  const SystemModel model(plan);
+  return state_without(model, lost, sizes_after_timeline(model)).sizes;
 }
 
 }  // namespace
@@ -179,8 +200,7 @@ std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult
   if (day <= result.duration || expects_overload(plan)) {
     return {};
   }
-  const FleetSizes sizes =
-      plan.keys.timeline.empty() ? FleetSizes() : sizes_after_timeline(SystemModel(plan));
+  const FleetSizes sizes = sizes_for_rest(plan, result);
   const PartNames at_bound = parts_at_their_bound(plan, result);
   std::vector<DaySample> samples;
   std::vector<SlowProcess> phases;

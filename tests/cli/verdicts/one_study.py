@@ -156,6 +156,22 @@ expect: [error_rate(view) < 1%]
                       self.napkin(3, "run", self.SYSTEM, "gate.per=1d", "gate.limit=10M"))
         self.napkin(0, "run", self.SYSTEM, "gate.per=1d", "gate.limit=20M")
 
+    def test_the_survivors_of_a_fault_must_carry_the_peak(self):
+        # The peak needs 1.4 servers. Whole days use 7.2M requests.
+        system = "".join(line for line in self.SYSTEM.splitlines(keepends=True) if "scaler" not in line)
+        fleet = ("users.arrivals.daily.peak=140/s", "expect=['error_rate(view, after 10s) < 1%']",
+                 "web.readiness={every: 1s}", "gate.per=1d", "gate.limit=7.6M")
+        self.napkin(0, "run", system, *fleet, 'timeline=[{at: 2s, kill: "web[0]", for: 3s}]')
+        dies = 'timeline=[{at: 2s, kill: "web[0]"}]'
+        self.assertIn("the load of the day overloads web", self.napkin(3, "run", system, *fleet, dies))
+        self.napkin(0, "run", system, *fleet, dies, "web.replicas=3")
+
+    def test_a_pull_request_sees_the_headroom_of_a_daily_quota(self):
+        # The busiest hours are above the rate of the quota, but whole days use about 77% and 90% of it.
+        roomy = self.SYSTEM.replace("limit: 1M", "limit: 20M, per: 1d").replace("20s}", "5s}").replace(
+            "peak: 300/s", "peak: 300/s, start: 12h")
+        self.assertEqual(self.against_base(1, roomy, roomy.replace("20M", "17M")).get("headroom"), "failed")
+
     def test_a_fleet_that_is_nearly_full_at_the_peak_is_not_met(self):
         self.assertIn("nearly fills web",
                       self.napkin(3, "run", self.SYSTEM, "scaler.to=3", "users.arrivals.daily.peak=294/s"))
