@@ -24,14 +24,18 @@ std::string skipped_text(const std::vector<SimulatedTime>& runs) {
 
 std::string skipped_text(const RunResult& result) {
   const Skipping& skipping = result.skipping;
+  const std::string remedy = " For a quicker answer, " + skipping.remedy + ".";
   if (skipping.skipped == 0s) {
-    return skipping.refusal.empty() ? "" : "No time was skipped, because " + skipping.refusal + ".";
+    return skipping.refusal.empty()
+               ? ""
+               : "No time was skipped, because " + skipping.refusal + "." + remedy;
   }
   const bool is_little = 2 * skipping.skipped < result.duration && !skipping.refusal.empty();
-  return fmt::format("Simulated: {} of the {}{}. The rest was steady, and is estimated.",
+  return fmt::format("Simulated: {} of the {}{}. The rest was steady, and is estimated.{}",
                      rough_duration(static_cast<double>(result.simulated().count())),
                      rough_duration(static_cast<double>(result.duration.count())),
-                     is_little ? ", because " + skipping.refusal : "");
+                     is_little ? ", because " + skipping.refusal : "",
+                     is_little ? remedy : "");
 }
 
 }  // namespace napkin::reports

@@ -65,7 +65,8 @@ void declare_instance_limits(Declaration<Balancer::Options>& keys) {
           "queue; default: no limit")
       .setting()
       .more("busy failures", "an instance gets more requests at once")
-      .less("fault", "requests wait at the balancer");
+      .less("fault", "requests wait at the balancer")
+      .lumps(Lumping::kCrowd);
   keys.duration("queue_timeout", &Options::queue_timeout)
       .acts_with("max_requests")
       .help(
@@ -127,7 +128,8 @@ void declare_failure_handling(Declaration<Balancer::Options>& keys) {
       .help(
           "without check: all instances get requests while a smaller share of them is not ejected")
       .setting()
-      .more("failures", "dead instances may get requests");
+      .more("failures", "dead instances may get requests")
+      .lumps(Lumping::kOfEvent);
   keys.duration("learns_after", &Options::learns_after)
       .help("delay until it knows that a replica of a service is ready or gone; default: 0s")
       .setting()
@@ -195,7 +197,11 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.include(&Options::fleet);
   keys.included("balance").setting().to(
       "least_connections", "", "a server that fails fast attracts requests");
-  keys.law("cost", &Options::cost).otherwise("20us").help("CPU time per request").given();
+  keys.law("cost", &Options::cost)
+      .otherwise("20us")
+      .help("CPU time per request")
+      .given()
+      .lumps(Lumping::kTime);
   keys.duration("timeout", &Options::timeout)
       .more_than("0s")
       .otherwise("10s")

@@ -27,7 +27,8 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
       .setting()
       .less("timeouts", "a short fault reaches the users")
       .more("failures", "retries add load in an overload")
-      .usual("", "10k");
+      .usual("", "10k")
+      .lumps(Lumping::kSteady);
   keys.choice<Keys::To>("to",
                         &Keys::to,
                         {{"untried", Keys::To::kUntried},
@@ -56,7 +57,8 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
       .at_most(1000000)
       .help("retries in progress on each replica; further failures are final; default: no limit")
       .setting()
-      .more("", "the callee gets more calls at once");
+      .more("", "the callee gets more calls at once")
+      .lumps(Lumping::kSteady);
   keys.list_of("not_idempotent", &Keys::not_idempotent, values::text())
       .help(
           "operations that must not run twice, like a POST; they are sent again only after a "

@@ -68,7 +68,8 @@ void declare_allowance(Declaration<RateLimiter::Options>& keys) {
       .setting()
       .more("failures", "more load passes")
       .less("", "more requests are rejected")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.duration("per", &Options::per)
       .more_than("0s")
       .otherwise("1s")
@@ -81,7 +82,8 @@ void declare_allowance(Declaration<RateLimiter::Options>& keys) {
       .setting()
       .more("failures", "larger bursts pass")
       .less("", "short bursts are rejected")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.choice<bool>("refill", &Options::in_batches, {{"steady", false}, {"batches", true}})
       .otherwise("steady")
       .help("with token_bucket: add tokens one by one, or all at the end of each interval")
@@ -320,14 +322,15 @@ void RateLimiter::limit_jump(JumpLimit& limit) const {
   if (!has_stock() || (has_windows(options_) && options_.per <= kShortWindow)) {
     limit.need(
         Law::to_duration((has_stock() ? 1 : kRefills) * static_cast<double>(refill_time().count())),
-        "the allowance of " + name() + " refills slowly");
+        "the allowance of " + name() + " refills slowly",
+        "give it a shorter per");
   }
   if (awaits_refill()) {
     limit.end_at(refused_until_ - skipped_ + region().world().calendar().skipped());
   }
   const Time since = limit.now() - limit.stretch() - region().world().calendar().skipped();
   if (has_stock() && refused_at_ > since && (admitted_at_ > since || !awaits_refill())) {
-    limit.refuse("the allowance of " + name() + " runs out");
+    limit.refuse("the allowance of " + name() + " runs out", "raise its limit");
   }
 }
 

@@ -238,7 +238,8 @@ void Service::report_slow_processes(SlowProcesses& processes) const {
 void Service::limit_jump(JumpLimit& limit) const {
   limit_jump_of_steps(name(), programs_, options_.holds, limit);
   if (on_demand_) {
-    limit.refuse("the replicas of " + name() + " start on demand");
+    limit.refuse("the replicas of " + name() + " start on demand",
+                 "write fixed replicas instead of on_demand");
   }
 }
 

@@ -395,6 +395,7 @@ Json document(const RunResult& result) {
                       {"seed", result.seed},
                       {"simulated_ns", result.simulated().count()},
                       {"skip_refusal", result.skipping.refusal},
+                      {"skip_remedy", result.skipping.remedy},
                       {"skipped", collected(result.skipping.spans, skipped_span)},
                       {"steady", result.steady},
                       {"stopping_rule", result.stopping_rule},

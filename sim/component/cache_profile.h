@@ -44,7 +44,8 @@ struct CacheProfile {
   double write_back_seconds = 0;  ///< the puts of a key in this time become one write to the store
   std::optional<double> hit_ratio{};  ///< if the scenario states it
   bool starts_settled = false;
-  double first_objects = 0;  ///< otherwise it starts with the keys below this number
+  double first_objects = 0;   ///< otherwise it starts with the keys below this number
+  bool serves_stale = false;  ///< an expired object answers the reads until the new one is there
 };
 
 /// The contents of a cache after a long time at one load.

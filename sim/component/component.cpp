@@ -213,7 +213,8 @@ RandomStream Component::random(std::string_view purpose) const {
 }
 
 void Component::limit_jump(JumpLimit& limit) const {
-  limit.refuse(name_ + " is of the kind " + kind_ + ", whose state must be simulated");
+  limit.refuse(name_ + " is of the kind " + kind_ + ", whose state must be simulated",
+               "replace it by a service with the same times");
 }
 
 void Component::add_stocks(Time now, std::vector<Stock>& stocks) {

@@ -204,6 +204,13 @@ class Component : public Target {
   /// The calendar has jumped, so whatever follows it must be scheduled again.
   virtual void follow_calendar() {}
 
+  /// True if it sends no requests on its own, or if `rest` can hold them back without changing the
+  /// times of later ones.
+  [[nodiscard]] virtual bool can_rest() const { return true; }
+
+  /// Stops or resumes those requests, see sim/run/calendar/routines.h. Requires: `can_rest`.
+  virtual void rest(bool /*begins*/) {}
+
   /// True if other instances could answer the calls of this one at the end of the run.
   [[nodiscard]] virtual bool is_replaceable(const Host& /*instance*/) const { return false; }
 

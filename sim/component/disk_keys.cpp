@@ -44,11 +44,13 @@ void declare(Declaration<DiskCreditKeys>& keys) {
       .required()
       .help("most credits that it saves; 0: a fixed limit of accesses")
       .given()
-      .more();
+      .more()
+      .lumps(Lumping::kSteady);
   keys.ratio("start", &DiskCreditKeys::start)
       .otherwise("100%")
       .help("share of the balance at the start of the run")
-      .design();
+      .design()
+      .lumps(Lumping::kSteady);
 }
 
 void declare(Declaration<DiskKeys>& keys) {
@@ -66,7 +68,8 @@ void declare(Declaration<DiskKeys>& keys) {
       .help(
           "time until a write is durable, such as 1ms for a network disk; one flush serves all "
           "writes that wait; default: that of the disk")
-      .given();
+      .given()
+      .lumps(Lumping::kStall);
   keys.object("disk_credits", &DiskKeys::credits)
       .help("a baseline of accesses and a balance for more, as of a cloud disk; default: no limit");
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <compare>
 #include <functional>
 #include <string>
 #include <utility>
@@ -10,7 +11,15 @@
 
 namespace napkin {
 
-/// Collects the conditions for a jump at the end of a stretch. Each reason is a clause for users.
+/// Why time is simulated, in clauses for users.
+struct Refusal {
+  std::string reason{};  ///< It names the key, the objective or the part.
+  std::string remedy{};  ///< What would let the run skip; empty if no change of the scenario does.
+
+  friend auto operator<=>(const Refusal&, const Refusal&) = default;
+};
+
+/// Collects the conditions for a jump at the end of a stretch. See Refusal for their clauses.
 class JumpLimit {
  public:
   /// The stretch has ended at the date `now`, and the jump could reach `until`.
@@ -21,9 +30,9 @@ class JumpLimit {
   [[nodiscard]] Duration stretch() const { return stretch_; }
 
   /// This stretch stands for no other time.
-  void refuse(std::string reason) {
-    if (refusal_.empty()) {
-      refusal_ = std::move(reason);
+  void refuse(std::string reason, std::string remedy = {}) {
+    if (refusal_.reason.empty()) {
+      refusal_ = {std::move(reason), std::move(remedy)};
     }
   }
 
@@ -31,23 +40,28 @@ class JumpLimit {
   void end_at(Time date) { until_ = std::min(until_, date); }
 
   /// Only a stretch of this length can stand for other time.
-  void need(Duration length, const std::string& reason) {
+  void need(Duration length, const std::string& reason, const std::string& remedy = {}) {
     if (length > needed_) {
       needed_ = length;
-      shortage_ = reason;
+      shortage_ = {reason, remedy};
     }
   }
 
   /// The stretch and the jump have whole periods of the longest cycle.
-  void need_period(Duration period, const std::string& reason) {
+  void need_period(Duration period, const std::string& reason, const std::string& remedy = {}) {
     period_ = std::max(period_, period);
-    need(period, reason);
+    need(period, reason, remedy);
   }
 
   /// Empty if the calendar may jump.
-  [[nodiscard]] const std::string& refusal() const {
-    return refusal_.empty() && needed_ > stretch_ ? shortage_ : refusal_;
+  [[nodiscard]] const std::string& refusal() const { return whole_refusal().reason; }
+
+  [[nodiscard]] const Refusal& whole_refusal() const {
+    return refusal_.reason.empty() && needed_ > stretch_ ? shortage_ : refusal_;
   }
+
+  /// Why a stretch must be as long as `needed`.
+  [[nodiscard]] const Refusal& shortage() const { return shortage_; }
 
   [[nodiscard]] Time until() const { return until_; }
 
@@ -62,8 +76,8 @@ class JumpLimit {
   Time until_;
   Duration needed_{0};
   Duration period_{0};
-  std::string refusal_;
-  std::string shortage_;
+  Refusal refusal_;
+  Refusal shortage_;
 };
 
 /// Something that the requests use up, and that goes on being used in skipped time.

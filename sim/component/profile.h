@@ -97,8 +97,9 @@ struct Profile {
     bool in_order = false;    ///< an instance does one piece after the other, on one core
     std::size_t lane = 0;     ///< an index of `Operation::lanes`
     Chance chance{};
-    bool is_batched = false;  ///< pieces that wait for a core together cost only one of them
-    bool is_per_kb = false;   ///< it is repeated for each kB of the request
+    bool is_batched = false;   ///< pieces that wait for a core together cost only one of them
+    bool is_per_kb = false;    ///< it is repeated for each kB of the request
+    double written_times = 1;  ///< `times`, if each factor that only a run shows is 1
   };
 
   /// The time for which a request takes one unit of a limit.
@@ -135,6 +136,8 @@ struct Profile {
     PoolScope scope = PoolScope::kComponent;
     Duration saves_for{0};   ///< what it leaves unused within so long a time pays for a peak
     std::int64_t quota = 0;  ///< of a rate limiter: the value of `key`
+    bool kills = false;      ///< one request too many restarts the instance
+    Law pauses{};            ///< with kPause: the time of one
   };
 
   /// The work, delays and calls in one lane follow each other. Lane 0 is the request itself.
@@ -180,6 +183,17 @@ struct Profile {
     double reply_passed = 0;   ///< the share of the operation's replies that have its reply's size
     bool has_unknown_bytes = false;  ///< a formula gives them, and not the size of a reply
     Counting counting{};
+    double written_times = 1;  ///< as for `Work`
+  };
+
+  /// Steps that one request repeats, or does at the same time.
+  struct Burst {
+    double written_times = 1;  ///< that a request enters it, as for `Work`
+    Law repeats{};
+    double at_once = 1;
+    /// Its pieces are these ranges of the works and the calls of its operation.
+    std::pair<std::size_t, std::size_t> works{};
+    std::pair<std::size_t, std::size_t> calls{};
   };
 
   /// Steps that hold a unit of a limit together.
@@ -228,6 +242,10 @@ struct Profile {
     /// A server that calls it sends a message only for this share of its calls.
     double asked_share = 1;
     double id_span = 0;  ///< from the first id of a range to that of the next; 0 without ranges
+    std::vector<Burst> bursts{};
+    double fail_share = 0;  ///< of the requests, which its own steps fail by chance
+    /// A formula decides how long it works or how often it repeats steps.
+    bool has_open_amounts = false;
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);
@@ -255,6 +273,8 @@ struct Profile {
     double think_ns = 0;            ///< of a closed loop: the mean pause after a reply
     bool is_regular = false;        ///< its requests are evenly spaced
     bool states_new_keys = false;   ///< the scenario says how many keys are new, which may be none
+    Law gaps{};  ///< between two requests, or in a closed loop after a reply; 0 unless it is
+                 ///< written
   };
 
   /// The items of the price list that a provider charges.

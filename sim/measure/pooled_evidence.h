@@ -49,6 +49,9 @@ class PooledEvidence {
   /// For a percentile: the share of the requests that were slower than the limit, or failed.
   [[nodiscard]] double share_beyond(double limit) const;
 
+  /// True if the interval comes from the parts of a run that differ by plan.
+  [[nodiscard]] bool takes_changes_for_noise() const { return has_planned_periods_; }
+
   /// The largest value of all replications, or the smallest one of a minimum.
   [[nodiscard]] Estimate extreme() const;
 

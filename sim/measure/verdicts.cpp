@@ -112,6 +112,16 @@ Estimate judged_value(const Expectation& expectation, const PooledEvidence& evid
   return is_obvious ? Estimate{measured.value, measured.value, measured.value} : measured;
 }
 
+/// More requests would not narrow the interval of a run whose load or system changes.
+std::string blurred_text(const Expectation& expectation, const Estimate& measured) {
+  const QuantityKind kind = expectation.measure.kind;
+  const std::string lowest = value_text(kind, std::max(*measured.lowest, 0.0));
+  return "too few runs to tell chance from the changes within a run: the true value may be " +
+         (std::isinf(*measured.highest)
+              ? lowest + " or more"
+              : "anywhere from " + lowest + " to " + value_text(kind, *measured.highest));
+}
+
 std::string joined(const std::string& one, const std::string& other) {
   return one.empty() || other.empty() ? one + other : one + "; " + other;
 }
@@ -143,8 +153,11 @@ void judge_expectations(const std::vector<Expectation>& expectations,
     judged.times_longer = by_interval.verdict == Verdict::kInconclusive
                               ? times_longer(measured, expectation.limit.value)
                               : 0;
+    const bool is_blurred =
+        judged.times_longer > 0 && measured.has_interval() && evidence.takes_changes_for_noise();
     judged.reason = joined(
-        joined(judgement.reason, deciding_length(judged.times_longer, measured, result)),
+        joined(is_blurred ? blurred_text(expectation, measured) : judgement.reason,
+               deciding_length(judged.times_longer, measured, result)),
         note_on_failures(
             expectation.measure, evidence.failed_share(), judgement.verdict == Verdict::kMissed));
     write_value(measured, judged);

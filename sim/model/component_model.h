@@ -41,6 +41,25 @@ struct DrawnRange {
   double high = 0;
 };
 
+/// A rule that acts after some failures: a breaker, an ejection or a health check.
+struct FailureThreshold {
+  enum class Effect : std::uint8_t { kStopsCalls, kTakesOut, kRestarts };
+
+  std::string key{};  ///< of its map
+  Effect effect = Effect::kTakesOut;
+  std::vector<std::string> watched{};  ///< the components whose failures it counts
+  double in_a_row = 0;                 ///< 0: it has no such rule
+  double share = 0;                    ///< of the calls in `window`; likewise
+  Duration window{0};
+  double calls_min = 0;
+  bool counts_errors = true;  ///< the replies of a live server
+  bool counts_timeouts = true;
+  Duration period{0};       ///< of its checks; 0: it counts the calls of requests
+  Duration timeout{0};      ///< of a check
+  std::string operation{};  ///< that a check calls; may be empty
+  Duration lasts{0};        ///< 0 if its map does not say how long the effect lasts
+};
+
 struct ComponentModel {
   const ScenarioPlan::Part* part = nullptr;
   std::string key{};  ///< of its entry: "web", "groups.cell.components.web", "machines.small"
@@ -53,11 +72,18 @@ struct ComponentModel {
   std::vector<Fact<std::optional<Duration>>> lifetimes{};
   std::vector<Fact<std::optional<Duration>>> pauses{};
   std::vector<Fact<Duration>> periods{};  ///< the timers that act without a fault, also by default
+  std::vector<Fact<Duration>> dated_periods{};  ///< the same, if they follow the calendar
   std::vector<Fact<DrawnRange>> draws{};  ///< the plain numbers that it draws; the key is of `high`
   /// The longest time after which it sends requests to a failed server again, or its callers do so
   /// to one of its own.
   Duration avoidance{0};
   Duration detection{0};  ///< the longest time that its health checks need to take a server out
+
+  std::vector<FailureThreshold> thresholds{};
+  std::vector<Fact<Law>> stalls{};            ///< the written distributions with Lumping::kStall
+  std::vector<Fact<Law>> amounts{};           ///< the same for counts and sizes
+  std::optional<double> crowd{};              ///< the smallest of its limits with Lumping::kCrowd
+  std::vector<std::string> undecided_keys{};  ///< written ones without a Lumping
 
   std::int64_t instances = 1;
   /// The numbers that spread its load, such as replicas, shards or partitions. The first one adds

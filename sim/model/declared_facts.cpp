@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -13,7 +14,9 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/text_position.h"
+#include "sim/schema/law_reader.h"
 #include "sim/script/script_keys.h"
 
 namespace napkin {
@@ -71,6 +74,7 @@ class FactReader {
   PartNames read_map(const Node& map, const DeclarationInfo& declaration, const std::string& path) {
     const bool is_top = path == model_.key;
     const std::size_t place = model_.calls.size();
+    const std::size_t first_threshold = model_.thresholds.size();
     CallModel call;
     std::multimap<KeyRole, KeyInMap> by_role;
     for (const KeyInfo& info : declaration.keys) {
@@ -79,6 +83,8 @@ class FactReader {
       }
       const KeyInMap key = key_in_map(info, map, path);
       add_bound(key, is_top);
+      add_lumping(key);
+      const std::size_t thresholds = model_.thresholds.size();
       if (info.role != KeyRole::kNone && why_inert(info, declaration, map).empty()) {
         add_to_call(key, call);
         add_fact(key);
@@ -90,8 +96,13 @@ class FactReader {
           add_window_of_rule(map, declaration, path);
         }
       }
+      watch_itself(key, thresholds);
     }
     add_timers(by_role, map);
+    for (FailureThreshold& inner : std::span(model_.thresholds).subspan(first_threshold)) {
+      inner.watched = inner.watched.empty() ? call.callees : inner.watched;
+    }
+    add_threshold(by_role, path);
     if (call.timeout || !call.retries.key.empty()) {
       model_.calls.insert(model_.calls.begin() + static_cast<std::ptrdiff_t>(place), call);
     }
@@ -108,6 +119,83 @@ class FactReader {
       if (const Parsed<Quantity> window = key_in_map(*per, map, path).quantity()) {
         model_.scripts.back().seconds.insert(to_seconds(Duration(window->whole)));
       }
+    }
+  }
+
+  void add_lumping(const KeyInMap& key) {
+    const std::optional<Lumping> lumping = lumping_of(*key.info);
+    if (!lumping && key.written) {
+      model_.undecided_keys.push_back(key.path);
+    }
+    const std::optional<Fact<double>> number = key.number();
+    if (lumping == Lumping::kCrowd && number && key.info->value.unit == QuantityKind::kCount) {
+      model_.crowd = std::min(number->value, model_.crowd.value_or(number->value));
+    }
+    if (lumping != Lumping::kStall && lumping != Lumping::kCount && lumping != Lumping::kSize) {
+      return;
+    }
+    const auto add_law = [&](const Node& node, const ValueInfo& value) {
+      Diagnostics unused;  // the scenario was checked
+      if (const std::optional<Law> law =
+              node.is_map() ? read_law(node, value.unit, unused) : std::nullopt) {
+        (lumping == Lumping::kStall ? model_.stalls : model_.amounts).push_back(key.fact(*law));
+      }
+    };
+    if (const auto& element = key.info->value.element) {
+      for (const NodeEntry& variable : key.written.entries()) {
+        add_law(variable.value, *element);
+      }
+    } else {
+      add_law(key.written, key.info->value);
+    }
+  }
+
+  /// The probes of a component and the rules of its clients count its own failures.
+  void watch_itself(const KeyInMap& key, std::size_t first) {
+    const KeyRole role = key.info->role;
+    if (role != KeyRole::kLiveness && role != KeyRole::kReadiness &&
+        key.path != model_.key + ".client") {
+      return;
+    }
+    for (FailureThreshold& one : std::span(model_.thresholds).subspan(first)) {
+      one.watched = {model_.name()};
+      one.effect = role == KeyRole::kLiveness ? FailureThreshold::Effect::kRestarts : one.effect;
+    }
+  }
+
+  void add_threshold(const std::multimap<KeyRole, KeyInMap>& keys, const std::string& path) {
+    using enum KeyRole;
+    const auto value = [&keys](KeyRole role) {
+      const auto key = keys.find(role);
+      return key == keys.end() ? 0 : key->second.quantity().value_or(Quantity{}).value;
+    };
+    FailureThreshold rule{
+        .key = path,
+        .effect = keys.contains(kFailureShare) ? FailureThreshold::Effect::kStopsCalls
+                                               : FailureThreshold::Effect::kTakesOut,
+        .in_a_row = std::max({value(kFailuresInRow), value(kTimeoutsInRow), value(kChecksToFail)}),
+        .share = value(kFailureShare),
+        .window = Law::to_duration(value(kFailureWindow)),
+        .calls_min = value(kCallsToJudge),
+        .counts_errors = !keys.contains(kTimeoutsInRow) && !keys.contains(kCheckPeriod),
+        .period = Law::to_duration(value(kCheckPeriod)),
+        .timeout = Law::to_duration(value(kTimeout)),
+        .lasts = Law::to_duration(value(kAvoidance))};
+    if (const auto probed = keys.find(kProbedOperation); probed != keys.end()) {
+      rule.operation = probed->second.text.substr(probed->second.text.rfind('.') + 1);
+      rule.counts_errors = !rule.operation.empty();
+    }
+    if (const auto counted = keys.find(kCountedFailures); counted != keys.end()) {
+      rule.counts_errors = rule.counts_timeouts = false;
+      for (const Node& result : counted->second.written.items()) {
+        const bool is_timeout = is_among(result.text(), "time_out timeout");
+        rule.counts_timeouts = rule.counts_timeouts || is_timeout;
+        rule.counts_errors =
+            rule.counts_errors || (!is_timeout && !is_among(result.text(), "refused reset"));
+      }
+    }
+    if ((rule.in_a_row > 0 || rule.share > 0) && (rule.counts_errors || rule.counts_timeouts)) {
+      model_.thresholds.push_back(std::move(rule));
     }
   }
 
@@ -284,7 +372,8 @@ class FactReader {
       longest = std::max(longest, time ? time->whole : 0);
     }
     if (longest > 0) {
-      model_.periods.push_back(key.fact(Duration{longest}));
+      (key.info->lumps == Lumping::kDated ? model_.dated_periods : model_.periods)
+          .push_back(key.fact(Duration{longest}));
     }
   }
 

@@ -26,6 +26,7 @@ struct CacheUse {
   std::set<std::size_t> origins{};  ///< of all its requests
   std::vector<const Traffic::Cache*> in_front{};
   double fill_seconds = 0;            ///< summed over the fills of a second
+  std::size_t store = 0;              ///< see Traffic::Cache
   ObjectSizes stored{bands.size()};   ///< by requests that have a size
   ObjectSizes fetched{bands.size()};  ///< the replies after a miss
   bool has_unknown_sizes = false;
@@ -227,6 +228,7 @@ class CacheBalancer {
     const double per_second = caller.requests * std::min(callee.share, 1.0) * frequency.times;
     if (call.is_awaited) {
       use.fill_seconds += per_second * durations_.round_trip(callee.region, callee.operation) / 1e9;
+      use.store = callee.operation;
       (cache.profile->reads_through ? use.stored : use.fetched)
           .add(mix_.reply_sizes(called), stores_of(keys, per_second, &cache));
       use.has_unknown_sizes = use.has_unknown_sizes ||
@@ -317,6 +319,8 @@ class CacheBalancer {
         profile.name.empty() ? traffic_.instances(*cache.part).times / profile.copies : 1;
     const double room = shards * profile.capacity / (profile.counts_bytes ? cache.object_bytes : 1);
     CacheDemand demand = demand_of(use, cache);
+    cache.fill_seconds = demand.fill_seconds;
+    cache.store = use.store;
     demand.room = shards * profile.capacity;
     for (std::size_t band = 0; band < bands_.size(); ++band) {
       cache.keys += use.bands[band].reads > 0 ? bands_[band].keys : 0;

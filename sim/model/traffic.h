@@ -99,6 +99,8 @@ class Traffic {
     double stay_seconds = 0;  ///< of an object that nobody uses
     double object_bytes = 0;  ///< the mean of the reads
     double keys = 0;          ///< the different ones that it may be asked for
+    double fill_seconds = 0;  ///< from a miss until the object is stored
+    std::size_t store = 0;    ///< the operation that its misses call last; requires `fill_seconds`
     bool is_full = false;
     bool has_default_keys = false;
     std::shared_ptr<const SettledCache> contents{};  ///< null if it must start as written

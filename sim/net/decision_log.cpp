@@ -7,11 +7,16 @@
 namespace napkin {
 
 void DecisionLog::add(ComponentDecision decision) {
+  news_.add(decision);
+  all_.add(std::move(decision));
+}
+
+void DecisionLog::Entries::add(ComponentDecision decision) {
   constexpr std::size_t kDecisionsMax = 1000;
   constexpr std::size_t kRecent = 32;
   decision.last_time = decision.time;
-  for (std::size_t back = 1; back <= std::min(kRecent, decisions_.size()); ++back) {
-    ComponentDecision& recent = decisions_[decisions_.size() - back];
+  for (std::size_t back = 1; back <= std::min(kRecent, decisions.size()); ++back) {
+    ComponentDecision& recent = decisions[decisions.size() - back];
     if (recent.instance != decision.instance) {
       continue;
     }
@@ -22,10 +27,10 @@ void DecisionLog::add(ComponentDecision decision) {
     }
     break;
   }
-  if (decisions_.size() < kDecisionsMax) {
-    decisions_.push_back(std::move(decision));
+  if (decisions.size() < kDecisionsMax) {
+    decisions.push_back(std::move(decision));
   } else {
-    left_out_ += decision.count;
+    left_out += decision.count;
   }
 }
 

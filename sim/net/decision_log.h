@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "sim/stats/decision.h"
@@ -20,10 +21,20 @@ class DecisionLog {
   /// came between them.
   void add(ComponentDecision decision);
 
-  [[nodiscard]] const std::vector<ComponentDecision>& decisions() const { return decisions_; }
+  [[nodiscard]] const std::vector<ComponentDecision>& decisions() const { return all_.decisions; }
 
   /// Decisions that came after the log was full.
-  [[nodiscard]] std::int64_t left_out() const { return left_out_; }
+  [[nodiscard]] std::int64_t left_out() const { return all_.left_out; }
+
+  struct Entries {
+    std::vector<ComponentDecision> decisions;
+    std::int64_t left_out = 0;
+
+    void add(ComponentDecision decision);
+  };
+
+  /// Those since the last call. They have a bound of their own, so a full log does not hide them.
+  [[nodiscard]] Entries take_news() { return std::exchange(news_, {}); }
 
   /// `path` is a literal, see model_path.h.
   void add_path(const Target* component, std::string_view path) { paths_[component].insert(path); }
@@ -35,8 +46,8 @@ class DecisionLog {
 
  private:
   std::unordered_map<const Target*, std::set<std::string_view>> paths_;  // never iterated
-  std::vector<ComponentDecision> decisions_;
-  std::int64_t left_out_ = 0;
+  Entries all_;
+  Entries news_;
 };
 
 }  // namespace napkin

@@ -23,6 +23,7 @@
 #include "sim/run/equal_servers.h"
 #include "sim/run/intentions.h"
 #include "sim/run/lasting_draws.h"
+#include "sim/run/lumps/lump_harm.h"
 #include "sim/run/risks.h"
 #include "sim/run/validity.h"
 #include "sim/run/watch/hidden_overload.h"
@@ -281,6 +282,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   add_spreads(plan.expectations, replications, result);
   explain_unjudged_histories(plan, result);
   judge_validity(plan, replications, result);
+  judge_unseen_lumps(plan, replications, result);
   judge_claims(plan.claims, replications, result);
   if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {
     withdraw_verdicts("the audit failed", result);

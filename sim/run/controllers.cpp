@@ -107,10 +107,23 @@ class Controllers::Loop {
     return next;
   }
 
-  void decide() {
+  void decide(const MeanLoad& estimate) {
     const Time now = next_period();
     const Health health = control_.is_size ? replace_failed(now) : Health{};
-    act(reader_.read(world_.calendar().instant_of(now)), health, now);
+    const std::optional<double> measured = reader_.read(world_.calendar().instant_of(now));
+    act(estimate
+            ? forecast_.reading(estimate(now - control_.every, now), static_cast<double>(live()))
+            : measured,
+        health,
+        now);
+  }
+
+  /// The first component that has an instance which is down or starting; null if none has.
+  [[nodiscard]] const Component* incomplete() const {
+    const auto first = std::ranges::find_if(changed_, [](const InstanceKeeper& keeper) {
+      return live_members_of(keeper.component()) < members_of(keeper.component());
+    });
+    return first == changed_.end() ? nullptr : &first->component();
   }
 
   /// The time from one decision to the next; 0 if it has ended.
@@ -122,12 +135,12 @@ class Controllers::Loop {
       return;
     }
     if (!control_.keep || !control_.is_size || control_.measure.function != "utilisation") {
-      limit.refuse(control_.name + " does not scale by utilisation");
+      limit.refuse(control_.name + " does not scale by utilisation",
+                   "let it keep a utilisation, or write a fixed size");
     }
-    for (const InstanceKeeper& keeper : changed_) {
-      if (live_members_of(keeper.component()) < members_of(keeper.component())) {
-        limit.refuse("an instance of " + keeper.component().name() + " is down or starting");
-      }
+    if (const Component* const waiting = incomplete()) {
+      limit.refuse("an instance of " + waiting->name() + " is down or starting",
+                   "test the changes of " + control_.name + " in a short run");
     }
   }
 
@@ -422,11 +435,11 @@ Time Controllers::next_change() const {
   return next;
 }
 
-void Controllers::decide() {
+void Controllers::decide(const MeanLoad& estimate) {
   const Time now = due();
   for (const auto& loop : loops_) {
     if (loop->due() == now) {
-      loop->decide();
+      loop->decide(estimate);
     }
   }
 }
@@ -435,6 +448,17 @@ void Controllers::limit_jump(JumpLimit& limit) const {
   for (const auto& loop : loops_) {
     loop->limit_jump(limit);
   }
+}
+
+void Controllers::forget_readings() {
+  for (const auto& loop : loops_) {
+    loop->follow_calendar(true);
+  }
+}
+
+bool Controllers::awaits_instances() const {
+  return std::ranges::any_of(loops_,
+                             [](const auto& loop) { return loop->incomplete() != nullptr; });
 }
 
 Duration Controllers::longest_period() const {

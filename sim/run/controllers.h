@@ -35,7 +35,14 @@ class Controllers {
   [[nodiscard]] Time next_change() const;
 
   /// Makes the decisions that are due. Requires: every instant before due() has been run.
-  void decide();
+  /// With `estimate`, the users rest, and the controllers read what that load would have caused.
+  void decide(const MeanLoad& estimate = {});
+
+  /// The next readings begin now.
+  void forget_readings();
+
+  /// True if a decided change is not yet complete.
+  [[nodiscard]] bool awaits_instances() const;
 
   /// Only controllers that scale by utilisation can decide in skipped time.
   void limit_jump(JumpLimit& limit) const;

@@ -1,6 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+
+#include "sim/stats/lump.h"
 
 namespace napkin {
 
@@ -9,6 +12,8 @@ struct JumpPolicy {
   bool may_jump = false;
   /// It jumps only if the exact run would need more events than this.
   std::uint64_t exact_events_max = 0;
+  /// Each stretch must be long enough to show this lump.
+  std::optional<DecidingLump> shows{};
 };
 
 }  // namespace napkin

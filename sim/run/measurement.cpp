@@ -140,6 +140,12 @@ Duration Measurement::longest_jump(double dependence) const {
   return longest;
 }
 
+std::string Measurement::neediest(double dependence) const {
+  const auto least = std::ranges::min_element(
+      questions_, {}, [dependence](const auto& one) { return one->longest_jump(dependence); });
+  return least == questions_.end() ? "the run" : to_text((*least)->measure());
+}
+
 void Measurement::skip(const Jump& jump) {
   for (const auto& question : questions_) {
     question->skip(jump);

@@ -54,6 +54,9 @@ class Measurement {
   [[nodiscard]] Duration longest_jump(double dependence) const;
   void skip(const Jump& jump);
 
+  /// The text of the measure that allows the shortest jump.
+  [[nodiscard]] std::string neediest(double dependence) const;
+
   /// Call it after `finish`. A window that has not begun leaves no evidence.
   [[nodiscard]] std::vector<MeasureRecord> records() const;
 

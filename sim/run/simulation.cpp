@@ -340,7 +340,7 @@ void Simulation::attend() {
     load_watch_.look(load_watch_.due());
   }
   if (world_.date() == controllers_->due()) {
-    controllers_->decide();
+    controllers_->decide(skipper_ ? skipper_->resting_load() : Controllers::MeanLoad());
   }
 }
 

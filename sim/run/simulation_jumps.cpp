@@ -36,7 +36,7 @@ void Simulation::start_skipper_if_costly() {
                                                     .load_watch = load_watch_,
                                                     .replay = replay_.get(),
                                                     .recovers = [this] { return would_recover(); },
-                                                    .exact_events_max = policy.exact_events_max},
+                                                    .policy = policy},
                                        measured_from_);
 }
 

@@ -157,14 +157,15 @@ std::size_t runs_for_samples(const ScenarioPlan& plan, const RunResult& first) {
       kCheapEvents / std::max<std::uint64_t>(first.events, 1), kReplicationsMin, kRunsMax));
 }
 
-/// Runs that skip time may always make the replications that a fault needs, as long as these cost
-/// no more than the exact run that would otherwise have to decide.
+/// Runs that skip time may always make the replications that a fault needs, as long as one of them
+/// fits the effort, and all cost no more than the exact run that would otherwise have to decide.
 std::uint64_t effort_for_samples(const RunResult& first, std::uint64_t effort) {
   const double exact = static_cast<double>(first.events) * to_seconds(first.duration) /
                        to_seconds(std::max(first.simulated(), Duration{1}));
   const double samples = static_cast<double>(first.events) * kReplicationsMin;
-  return effort > 0 && samples < exact ? std::max(effort, static_cast<std::uint64_t>(samples))
-                                       : effort;
+  return first.events <= effort && samples < exact
+             ? std::max(effort, static_cast<std::uint64_t>(samples))
+             : effort;
 }
 
 /// Adds replications until everything is decided, or until they have executed `effort` events. Each
@@ -284,6 +285,29 @@ bool is_open_by_jumps(const RunResult& result) {
               0);
 }
 
+bool needs_longer_stretches(const RunResult& result, const JumpPolicy& last) {
+  const std::optional<DecidingLump>& lump = result.skipping.deciding;
+  return result.complete && lump && (!last.shows || lump->stretch > last.shows->stretch) &&
+         std::ranges::count(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) ==
+             0;
+}
+
+/// True if the effort allows runs whose stretches show the lump that keeps the verdict open. They
+/// may take ten times as much as further replications, because nothing else can decide.
+bool can_show(const DecidingLump& lump, const RunResult& result, const Study& study) {
+  constexpr double kTimesEffort = 10;
+  constexpr double kStretches = 4;
+  constexpr double kStretchesOfCurve = 200;
+  constexpr Duration kBetweenChangesOfCurve = 3min;
+  const double per_second = static_cast<double>(result.replicated.front().events) /
+                            to_seconds(std::max(result.simulated(), Duration{1}));
+  const bool fits_curve = result.has_constant_load || lump.stretch < kBetweenChangesOfCurve;
+  const double stretches = result.has_constant_load ? kStretches : kStretchesOfCurve;
+  const double seconds = std::min(to_seconds(result.duration),
+                                  fits_curve ? stretches * to_seconds(lump.stretch) : HUGE_VAL);
+  return seconds * per_second <= kTimesEffort * std::max(study.effort, study.exact_events);
+}
+
 /// The events of the replications beyond those that the scenario asks for.
 std::uint64_t further_events(const ScenarioPlan& plan, const RunResult& result) {
   std::uint64_t events = 0;
@@ -311,10 +335,19 @@ RunResult run_study(const ScenarioPlan& plan,
   Replications::Options runs = options;
   runs.jumps = jump_policy_of(plan, options, study);
   RunResult result = run_replications(plan, runs, study, steering);
-  if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(result)) {
+  const auto repeat = [&](const Replications::Options& with) {
     const std::uint64_t tried = result.events + result.skipping.pilot_events;
-    result = run_replications(plan, options, study, steering);
-    result.skipping.pilot_events = tried;
+    result = run_replications(plan, with, study, steering);
+    result.skipping.pilot_events += tried;
+  };
+  // Each attempt needs longer stretches than the last one, so the last possible one is exact.
+  while (needs_longer_stretches(result, runs.jumps) &&
+         can_show(*result.skipping.deciding, result, study)) {
+    runs.jumps.shows = result.skipping.deciding;
+    repeat(runs);
+  }
+  if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(result)) {
+    repeat(options);
   }
   result.standard = study.standard;
   AfterwardsOptions afterwards{

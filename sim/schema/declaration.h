@@ -55,6 +55,9 @@ class KeyBuilder final {
   /// The fact that the key states, for planning and the advice.
   KeyBuilder& role(KeyRole stated);
 
+  /// Whether and how the key can make a lump.
+  KeyBuilder& lumps(Lumping lumping);
+
   /// The class of the key, see KeyClass. Each one drops the moves so far. A given is tried smaller
   /// if it is a time, a rate or a size, a capacity larger, and a setting in both directions.
   KeyBuilder& given();

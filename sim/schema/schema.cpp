@@ -143,6 +143,7 @@ class SchemaWriter {
     std::string notes = description.empty() ? "" : R"(,"description":)" + json_quote(description);
     notes += key.default_text ? R"(,"default":)" + json_quote(*key.default_text) : "";
     notes += alias_of.empty() ? "" : R"(,"x-alias-of":)" + json_quote(alias_of);
+    notes += key.lumps ? R"(,"x-lumps":)" + json_quote(to_string(*key.lumps)) : "";
     // draft-07 ignores keys beside a $ref, so the notes wrap it.
     return R"({"anyOf":[)" + value(key.value, extent) + "," + parameter() + "]" + notes + "}";
   }

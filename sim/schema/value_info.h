@@ -9,6 +9,7 @@
 
 #include "sim/base/quantity.h"
 #include "sim/schema/key_class.h"
+#include "sim/schema/lumping.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
@@ -109,6 +110,15 @@ enum class KeyRole : std::uint8_t {
   kProbing,        ///< unless it is `requests`, the callers of its map try that server without harm
   kCheckPeriod,    ///< the time between two health checks
   kChecksToFail,   ///< so many of them take a server out
+  kFailuresInRow,  ///< so many failed calls open a breaker, or take a server out
+  kTimeoutsInRow,  ///< the same, if only timeouts count
+  kCountedFailures,  ///< a list of the results that count as such failures
+  kFailureShare,     ///< of the calls in a window, which has the same effect
+  kFailureWindow,
+  kCallsToJudge,     ///< the least number of calls in that window
+  kProbedOperation,  ///< that a check calls
+  kReadiness,        ///< a probe of the component itself, which takes an instance out
+  kLiveness,         ///< the same, but it restarts the instance
 };
 
 /// By default, the retries a second that each caller may send on top of a `KeyRole::kRetryBudget`.
@@ -144,6 +154,7 @@ struct KeyInfo {
   std::vector<LeverMove> moves{};
   std::string_view usual_least{};  ///< that an operator would set; empty: only its bound limits it
   std::string_view usual_most{};
+  std::optional<Lumping> lumps{};  ///< as declared, see `lumping_of`
 
   /// The key in a map of a scenario, under its present or its old name; null if it is missing.
   [[nodiscard]] const NodeEntry* find_in(const Node& map) const;
@@ -162,6 +173,11 @@ struct DeclarationInfo {
   [[nodiscard]] const KeyInfo* find(std::string_view name) const;
   [[nodiscard]] std::vector<std::string> names() const;
 };
+
+/// The decision whether a key can make a lump. Only a distribution, a formula, a share, a count or
+/// a size has to declare one, unless it is a capacity or a part of the design. Nothing if it lacks
+/// it.
+[[nodiscard]] std::optional<Lumping> lumping_of(const KeyInfo& key);
 
 /// Whether the default of a key applies in a map: the key has a default and is missing, and the map
 /// contains the keys that the default depends on.

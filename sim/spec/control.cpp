@@ -27,12 +27,14 @@ void declare(Declaration<StepRules>& keys) {
       .at_most(10000)
       .help("most instances to add or remove in a period; default: no limit")
       .setting()
-      .more("", "the size may swing");
+      .more("", "the size may swing")
+      .lumps(Lumping::kSteady);
   keys.ratio("share", &StepRules::share)
       .at_most("100000%")
       .help("the same as a share of the instances; with both limits, the larger one applies")
       .setting()
-      .more("", "the size may swing");
+      .more("", "the size may swing")
+      .lumps(Lumping::kSteady);
   keys.duration("per", &StepRules::per)
       .more_than("0s")
       .otherwise("15s")
@@ -45,7 +47,8 @@ void declare(Declaration<StepRules>& keys) {
       .at_most(10000)
       .help("in scale_up: a size that these limits always allow; default: none")
       .setting()
-      .more("", "the size may swing");
+      .more("", "the size may swing")
+      .lumps(Lumping::kSteady);
   keys.go_with({"per", "up_to"}, {"instances", "share"});
 }
 

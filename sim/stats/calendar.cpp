@@ -34,7 +34,13 @@ Time Calendar::instant_of(Time date) const {
 void Skipping::merge(const Skipping& other, std::int64_t runs) {
   skipped += (other.skipped - skipped) / (runs + 1);
   pilot_events += other.pilot_events;
-  refusal = refusal.empty() ? other.refusal : refusal;
+  if (refusal.empty()) {
+    refusal = other.refusal;
+    remedy = other.remedy;
+  }
+  if (unseen.empty()) {
+    unseen = other.unseen;
+  }
   std::vector<SkippedSpan> all;
   std::ranges::merge(
       spans, other.spans, std::back_inserter(all), {}, &SkippedSpan::since, &SkippedSpan::since);

@@ -5,10 +5,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/kernel/time.h"
+#include "sim/stats/lump.h"
 
 namespace napkin {
 
@@ -67,7 +69,10 @@ struct Skipping {
   Duration skipped{0};  ///< The mean of the replications.
   /// The most frequent reason why a run that was allowed to jump did not, as a clause.
   std::string refusal{};
-  std::uint64_t pilot_events = 0;  ///< They are not among the events of the result.
+  std::uint64_t pilot_events = 0;     ///< They are not among the events of the result.
+  std::string remedy{};               ///< What the user can do about the refusal, as a clause.
+  std::vector<UnseenLumps> unseen{};  ///< Those of the first replication that has jumped.
+  std::optional<DecidingLump> deciding{};
 
   /// Adds another replication to the `runs` so far.
   void merge(const Skipping& other, std::int64_t runs);

@@ -32,6 +32,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kUncalled, "uncalled", NoticeWeight::kInvalid},
     {NoticeCode::kCutOff, "cut_off", NoticeWeight::kInvalid},
     {NoticeCode::kLaterOverload, "later_overload", NoticeWeight::kInvalid},
+    {NoticeCode::kUnseenLump, "unseen_lump", NoticeWeight::kInvalid},
     {NoticeCode::kFailsAnyway, "fails_anyway", NoticeWeight::kFinding},
     {NoticeCode::kScriptError, "script_error", NoticeWeight::kDoubt},
     {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},

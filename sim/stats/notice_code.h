@@ -14,6 +14,7 @@ enum class NoticeCode : std::uint8_t {
   kUncalled,
   kCutOff,
   kLaterOverload,
+  kUnseenLump,
   kFailsAnyway,
   kScriptError,
   kIgnoredSetting,

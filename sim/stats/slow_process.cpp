@@ -15,8 +15,8 @@ std::string_view to_string(PhaseType type) {
       "engine_writes",    "cache_fades",    "write_back",    "rare_request",  "timer",
       "scaling",          "repeated_event", "change_ends",   "fault_ends",    "reaction",
       "answers_expire",   "level_grows",    "slow_requests", "backlog_grows", "own_algorithm",
-      "script_threshold", "day_peak",       "overload"};
-  static_assert(std::size(kTexts) == static_cast<std::size_t>(PhaseType::kOverload) + 1);
+      "script_threshold", "day_peak",       "overload",      "lump"};
+  static_assert(std::size(kTexts) == static_cast<std::size_t>(PhaseType::kLump) + 1);
   return kTexts[static_cast<std::size_t>(type)];
 }
 

@@ -38,6 +38,7 @@ enum class PhaseType : std::uint8_t {
   kScriptThreshold,  ///< A counter or the clock reaches a number of a script.
   kDayPeak,          ///< The run has only a part of a day, and a part lacks capacity in the rest.
   kOverload,         ///< The arithmetic finds too little capacity.
+  kLump,             ///< A rare event that harms many requests, see lump.h.
 };
 
 [[nodiscard]] std::string_view to_string(PhaseType type);

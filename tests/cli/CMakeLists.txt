@@ -68,6 +68,9 @@ napkin_set_tier(gate Verdicts.HoldAfterTheRun)
 add_test(NAME Calendar.SkipsOnlyQuietTime
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_time.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Calendar.SkipsOnlyQuietTime)
+add_test(NAME Calendar.HidesNoLump
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/lumps.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Calendar.HidesNoLump)
 napkin_add_sampled_test(Plans.AnswerForLargeSystems
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Plans.AnswerForLargeSystems)

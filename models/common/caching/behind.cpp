@@ -23,7 +23,8 @@ void declare(Declaration<BehindKeys>& keys) {
       .at_most("4095MiB")
       .otherwise("200B")
       .help("size of the request")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   declare_timeout(keys, &BehindKeys::timeout);
   keys.include(&BehindKeys::policy);
   keys.check([](const BehindKeys& options, const KeyPlaces& places) {

@@ -19,7 +19,8 @@ void declare_expiry(Declaration<CacheMemoryKeys>& keys) {
       .more("", "answers are older")
       .weakens()
       .less("", "the store gets more reads")
-      .add("2s", "", "the store gets more reads");
+      .add("2s", "", "the store gets more reads")
+      .lumps(Lumping::kTimer);
   keys.ratio("ttl_jitter", &Keys::ttl_jitter)
       .otherwise("0%")
       .help(
@@ -27,7 +28,8 @@ void declare_expiry(Declaration<CacheMemoryKeys>& keys) {
           "were stored together do not expire together")
       .setting()
       .more("", "some answers are older")
-      .usual("", "50%");
+      .usual("", "50%")
+      .lumps(Lumping::kSteady);
   keys.duration("missing_ttl", &Keys::missing_ttl)
       .more_than("0s")
       .role(KeyRole::kLifetime)

@@ -13,25 +13,32 @@ void declare(Declaration<CircuitBreaker::Options>& keys) {
       .setting()
       .less("fault", "one hiccup may take a server out")
       .more("failures", "a dead server is noticed later")
-      .usual("", "100");
+      .usual("", "100")
+      .role(KeyRole::kFailuresInRow)
+      .lumps(Lumping::kThreshold);
   keys.ratio("failure_ratio", &CircuitBreaker::Options::failure_ratio)
       .otherwise("0%")
       .help("failure rate in the window that opens the breaker; 0%: no such limit")
       .setting()
       .less("fault", "a few failures open the breaker")
-      .more("failures", "a failing callee gets calls for longer");
+      .more("failures", "a failing callee gets calls for longer")
+      .role(KeyRole::kFailureShare)
+      .lumps(Lumping::kThreshold);
   keys.count("calls_min", &CircuitBreaker::Options::calls_min)
       .at_least(1)
       .otherwise("20")
       .acts_unless("failure_ratio", {"0%"})
       .help("calls in the window before the failure rate counts")
-      .setting();
+      .setting()
+      .role(KeyRole::kCallsToJudge)
+      .lumps(Lumping::kThreshold);
   keys.duration("window", &CircuitBreaker::Options::window)
       .more_than("0s")
       .otherwise("10s")
       .acts_unless("failure_ratio", {"0%"})
       .help("time over which the failure rate is measured")
-      .setting();
+      .setting()
+      .role(KeyRole::kFailureWindow);
   keys.duration("open_for", &CircuitBreaker::Options::open_for)
       .role(KeyRole::kAvoidance)
       .more_than("0s")
@@ -45,12 +52,14 @@ void declare(Declaration<CircuitBreaker::Options>& keys) {
       .at_least(1)
       .otherwise("1")
       .help("concurrent test calls after that time")
-      .setting();
+      .setting()
+      .lumps(Lumping::kOfEvent);
   keys.count("successes_to_close", &CircuitBreaker::Options::successes_to_close)
       .at_least(1)
       .otherwise("1")
       .help("successful test calls that close the breaker")
-      .setting();
+      .setting()
+      .lumps(Lumping::kOfEvent);
   keys.check([](const CircuitBreaker::Options& options, const KeyPlaces& places) {
     if (options.failures_max == 0 && options.failure_ratio == 0) {
       places.error("failures", "this breaker never opens", "give failures or failure_ratio");
@@ -208,7 +217,8 @@ void declare(Declaration<PolicyKeys>& keys) {
       .setting()
       .more("failures", "the callee gets more calls at once")
       .less("fault timeouts", "calls are rejected sooner")
-      .add("5", "fault", "further calls are rejected");
+      .add("5", "fault", "further calls are rejected")
+      .lumps(Lumping::kCrowd);
   keys.key("connections", &PolicyKeys::connections, connections_value())
       .help("connection pool; a call keeps one for all its attempts");
   keys.object("tcp", &PolicyKeys::tcp).help("a request that the program writes in several parts");

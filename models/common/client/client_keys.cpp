@@ -127,7 +127,9 @@ void declare_failures(Declaration<ClientKeys>& keys) {
       .to("0", "timeouts", "a silent server keeps getting requests")
       .more("timeouts", "a silent server is noticed later")
       .less("fault", "a slow server may count as dead")
-      .usual("", "100");
+      .usual("", "100")
+      .role(KeyRole::kTimeoutsInRow)
+      .lumps(Lumping::kThreshold);
   keys.duration("silent_for", &ClientKeys::silent_for)
       .more_than("0s")
       .help(
@@ -193,7 +195,8 @@ void declare(Declaration<CheckRules>& keys) {
       .setting()
       .less("fault", "one hiccup may take a server out")
       .more("failures", "a dead server is noticed later")
-      .usual("1", "20");
+      .usual("1", "20")
+      .lumps(Lumping::kThreshold);
   keys.count("successes", &CheckRules::successes)
       .at_least(1)
       .at_most(1000)
@@ -201,7 +204,8 @@ void declare(Declaration<CheckRules>& keys) {
       .help("successful checks in a row that bring it back")
       .setting()
       .less("fault", "a server that flaps returns sooner")
-      .usual("1", "20");
+      .usual("1", "20")
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare(Declaration<ClientKeys>& keys) {

@@ -73,7 +73,8 @@ void declare(Declaration<ConnectionKeys>& keys) {
       .otherwise("0")
       .help("connections that stay open; more are opened on demand and closed when idle")
       .setting()
-      .more();
+      .more()
+      .lumps(Lumping::kSteady);
   keys.count("max", &ConnectionKeys::maximum)
       .at_least(1)
       .at_most(1000000)
@@ -84,7 +85,8 @@ void declare(Declaration<ConnectionKeys>& keys) {
           "at least min")
       .setting()
       .more("busy", "the callee gets more calls at once")
-      .less("failures", "calls wait for a connection sooner");
+      .less("failures", "calls wait for a connection sooner")
+      .lumps(Lumping::kSteady);
   keys.duration("open", &ConnectionKeys::open)
       .otherwise("0s")
       .help("time to open a connection")

@@ -36,7 +36,8 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
       .setting()
       .less("timeouts", "a short fault reaches the users")
       .more("failures", "retries add load in an overload")
-      .usual("", "10k");
+      .usual("", "10k")
+      .lumps(Lumping::kSteady);
   keys.duration("base", &RetrySchedule::Options::base)
       .otherwise("100ms")
       .help("wait before the first retry")
@@ -102,7 +103,8 @@ void declare(Declaration<RetryKeys>& keys) {
       .setting()
       .add("10%", "timeouts", "fewer calls are retried in an outage")
       .less("timeouts", "fewer calls are retried in an outage")
-      .more("failures", "retries add load in an overload");
+      .more("failures", "retries add load in an overload")
+      .lumps(Lumping::kSteady);
   keys.rate("budget_floor", &RetryKeys::budget_floor)
       .otherwise("10/s")
       .acts_with("budget")

@@ -20,7 +20,8 @@ void declare(Declaration<EjectKeys>& keys) {
   keys.key("after", &EjectKeys::after, failures_value())
       .at_least(1)
       .otherwise("[refused, reset]")
-      .help("failures that count; time_out is the balancer's own timeout");
+      .help("failures that count; time_out is the balancer's own timeout")
+      .role(KeyRole::kCountedFailures);
   keys.count("failures", &EjectKeys::failures)
       .at_least(1)
       .at_most(1000000)
@@ -29,7 +30,9 @@ void declare(Declaration<EjectKeys>& keys) {
       .setting()
       .less("fault", "one hiccup may take a server out")
       .more("failures", "a dead server is noticed later")
-      .usual("1", "100");
+      .usual("1", "100")
+      .role(KeyRole::kFailuresInRow)
+      .lumps(Lumping::kThreshold);
   keys.choice<EjectKeys::Count>(
           "count",
           &EjectKeys::count,
@@ -53,7 +56,8 @@ void declare(Declaration<EjectKeys>& keys) {
       .help("no further instance is ejected while this share is ejected")
       .setting()
       .more("fault", "fewer instances may be left")
-      .less("failures", "a failing instance may keep getting requests");
+      .less("failures", "a failing instance may keep getting requests")
+      .lumps(Lumping::kOfEvent);
   using Rounding = EjectKeys::Rounding;
   keys.choice<Rounding>(
           "rounds",

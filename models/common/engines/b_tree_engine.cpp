@@ -48,7 +48,8 @@ void declare(Declaration<BTreeKeys>& keys) {
           "size of the log; changed pages are written before it is full, a large log collects more "
           "changes of a page, and makes the restart after a crash longer")
       .setting()
-      .more("busy", "the log takes more space");
+      .more("busy", "the log takes more space")
+      .lumps(Lumping::kSteady);
 }
 
 /// A page has two rows or more. A longer row is partly on pages of its own, which are left out.

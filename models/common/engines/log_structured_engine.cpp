@@ -42,7 +42,8 @@ void declare(Declaration<LogStructuredKeys>& keys) {
       .role(KeyRole::kMemory)
       .help("new rows in memory; then they are written as a sorted run, and merged later")
       .setting()
-      .more("", "new rows take more memory");
+      .more("", "new rows take more memory")
+      .lumps(Lumping::kSteady);
   keys.boolean("filters", &LogStructuredKeys::filters)
       .otherwise("true")
       .help("each run has a Bloom filter, so that a read finds the run with the row")

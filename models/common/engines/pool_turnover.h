@@ -30,7 +30,8 @@ class PoolTurnover final : public HostResource {
       for (const auto& resource : host->resources()) {
         const auto* const pool = dynamic_cast<const PoolTurnover*>(resource.get());
         if (pool != nullptr && pool->misses_ < pool->pages_ && pool->missed_at_ > since) {
-          limit.refuse("the buffer pool of " + store.name() + " is still warming up");
+          limit.refuse("the buffer pool of " + store.name() + " is still warming up",
+                       "leave out its engine, or give it a smaller pool");
         }
       }
     }

@@ -39,7 +39,8 @@ void declare(Declaration<RollingRestartKeys>& keys) {
   keys.law("start_up", &RollingRestartKeys::start_up)
       .otherwise("5s")
       .help("time for which each server of a store or a cache is down; its restart_takes follows")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.count("cores", &RollingRestartKeys::cores)
       .at_least(1)
       .at_most(100000)

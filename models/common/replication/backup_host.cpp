@@ -49,23 +49,54 @@ BackupHost::BackupHost(Host& host, const ShardList& shards, const Options& optio
       load_backup_(host.region().world().operations().id("load_backup")),
       shards_(shards),
       options_(options),
+      due_(options.every),
+      on_calendar_(host.kernel()),
       backups_(shards.size()) {
   host.run_in_background([this] { return request_backups(); });
 }
 
-/// Only the primary of a shard sends one.
 Task<void> BackupHost::request_backups() {
   while (true) {
     co_await host().sleep(options_.every);
-    for (const ShardAddresses& shard : shards_) {
-      for (Endpoint* const member : shard.members) {
-        post(host(), *member, {.operation = send_backup_});
-      }
+    if (on_calendar_.is_set()) {
+      co_return;
+    }
+    order_backups();
+  }
+}
+
+Time BackupHost::date() const {
+  return host().kernel().now() + host().region().world().calendar().skipped();
+}
+
+/// Only the primary of a shard sends one.
+void BackupHost::order_backups() {
+  active_at_ = date();
+  due_ = add_saturating(due_, options_.every);
+  for (const ShardAddresses& shard : shards_) {
+    for (Endpoint* const member : shard.members) {
+      post(host(), *member, {.operation = send_backup_});
     }
   }
 }
 
+void BackupHost::follow_calendar() {
+  on_calendar_.set(std::max(due_ - date(), Duration{0}), [this] {
+    order_backups();
+    follow_calendar();
+  });
+}
+
+void BackupHost::limit_jump(const std::string& key, JumpLimit& limit) const {
+  constexpr Duration kBetweenParts = 2s;
+  limit.end_at(due_);
+  if (active_at_ > limit.now() - limit.stretch() - kBetweenParts) {
+    limit.refuse("a backup is under way", "raise " + key);
+  }
+}
+
 Task<Reply> BackupHost::handle(const Request& request, Packet&) {
+  active_at_ = date();
   if (!request.content.empty()) {
     backups_.resize(shards_.size());
     backups_[request.key] = request.content;

@@ -4,6 +4,8 @@
 #include <vector>   // vector
 
 #include "models/common/control/membership.h"
+#include "sim/component/jump_limit.h"
+#include "sim/kernel/timer.h"
 #include "sim/net/content.h"
 #include "sim/net/endpoint.h"
 
@@ -40,8 +42,15 @@ class BackupHost final : public Endpoint {
 
   [[nodiscard]] bool is_restoring() const { return open_ > 0; }
 
+  /// A jump ends at the next backup, and no stretch with a part of one stands for other time.
+  void limit_jump(const std::string& key, JumpLimit& limit) const;
+
+  void follow_calendar();
+
  private:
   [[nodiscard]] Task<void> request_backups();
+  void order_backups();
+  [[nodiscard]] Time date() const;
   [[nodiscard]] Content backup_for(std::size_t shard, const KeyPlacement& present) const;
   [[nodiscard]] Task<void> restore_shard(std::uint32_t shard, Content backup, std::uint64_t bytes);
   /// Sends a message to all members, and waits for those that are up.
@@ -51,6 +60,9 @@ class BackupHost final : public Endpoint {
   OperationId load_backup_;
   const ShardList& shards_;
   Options options_;
+  Time due_;                      // a date
+  Time active_at_ = Time::min();  // the date of the last order or message of a backup
+  Timer on_calendar_;             // orders the backups after the first jump
   std::vector<Content> backups_;  // by shard: a DataCopy, or empty
   std::uint64_t restores_ = 0;    // of shards, so far
   std::size_t open_ = 0;          // of these

@@ -38,18 +38,21 @@ void declare_recovery_times(Declaration<ReplicationKeys>& keys) {
   keys.law("promotion_takes", &Keys::promotion_takes)
       .otherwise("0s")
       .help("time until a chosen replica, or a demoted primary, works as the primary")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.law("discovery_takes", &Keys::discovery_takes)
       .otherwise("0s")
       .help("time after a promotion until callers reach the new primary, by DNS or a proxy")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.law("restart_takes", &Keys::restart_takes)
       .otherwise("0s")
       .help(
           "time in which a restarted server refuses calls; without raft, it keeps its role "
           "meanwhile; after the "
           "verb crash, the time begins at the next heartbeat of heartbeat_every")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare_fail_over(Declaration<ReplicationKeys>& keys) {
@@ -193,7 +196,8 @@ void declare_acknowledgements(Declaration<ReplicationKeys>& keys) {
       .setting()
       .more("", "writes wait for more replicas")
       .less("fault failures", "a failover may lose a write")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.key("acknowledge_timeout", &Keys::acknowledge_timeout, duration_or("never"))
       .more_than("0s")
       .otherwise("1s")
@@ -223,7 +227,8 @@ void declare_in_sync_copies(Declaration<ReplicationKeys>& keys) {
       .setting()
       .more("", "a fault stops the writes sooner")
       .less("fault failures", "a fault may lose more writes")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kOfEvent);
   keys.duration("lag_max", &Keys::lag_max)
       .more_than("0s")
       .otherwise("10s")
@@ -264,7 +269,8 @@ void declare_catching_up(Declaration<ReplicationKeys>& keys) {
           "changes that each server keeps for replicas that were away; a replica that lacks more "
           "gets a copy of all data; default: no limit")
       .setting()
-      .more("fault", "the log takes more space");
+      .more("fault", "the log takes more space")
+      .lumps(Lumping::kOfEvent);
   keys.bytes("log_size", &Keys::log_size)
       .at_least("1kB")
       .acts_unless("replicas", {"1"})
@@ -272,7 +278,8 @@ void declare_catching_up(Declaration<ReplicationKeys>& keys) {
           "the same limit as a size; a change has the size of its request or row, at least 300B; "
           "raft keeps at least 4,096 changes")
       .setting()
-      .more("fault", "the log takes more space");
+      .more("fault", "the log takes more space")
+      .lumps(Lumping::kOfEvent);
   keys.duration("log_time", &Keys::log_time)
       .more_than("0s")
       .acts_unless("replicas", {"1"})
@@ -341,7 +348,8 @@ void declare(Declaration<ReplicationKeys>& keys) {
   declare_acknowledgements(keys);
   keys.law("ship", &Keys::ship)
       .help("CPU time of a primary to send a change to one replica; default: none")
-      .given();
+      .given()
+      .lumps(Lumping::kStall);
   declare_fail_over(keys);
   declare_catching_up(keys);
   declare_in_sync_copies(keys);

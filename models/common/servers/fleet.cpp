@@ -25,7 +25,8 @@ void declare(Declaration<FleetKeys>& keys) {
           "service directly choose at random")
       .design();
   keys.list_of("weights", &FleetKeys::weights, values::count<std::int64_t>().at_most("1M"))
-      .help("weight of each instance, in order; round_robin ignores all but 0; default: 1");
+      .help("weight of each instance, in order; round_robin ignores all but 0; default: 1")
+      .lumps(Lumping::kSteady);
   keys.duration("eject_for", &FleetKeys::eject_for)
       .role(KeyRole::kAvoidance)
       .otherwise("1s")

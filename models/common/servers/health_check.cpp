@@ -19,7 +19,8 @@ void declare_check_thresholds(Declaration<HealthCheckKeys>& keys) {
       .setting()
       .less("fault", "one hiccup may take a server out")
       .more("failures", "a dead server is noticed later")
-      .usual("1", "20");
+      .usual("1", "20")
+      .lumps(Lumping::kThreshold);
   keys.count("successes", &HealthCheckKeys::successes)
       .at_least(1)
       .at_most(1000)
@@ -27,12 +28,14 @@ void declare_check_thresholds(Declaration<HealthCheckKeys>& keys) {
       .help("successful checks in a row that bring it back")
       .setting()
       .less("fault", "a server that flaps returns sooner")
-      .usual("1", "20");
+      .usual("1", "20")
+      .lumps(Lumping::kOfEvent);
   keys.ratio("fail_open_below", &HealthCheckKeys::fail_open_below)
       .otherwise("0%")
       .help("all instances get requests while a smaller share of them is healthy")
       .setting()
-      .more("failures", "dead instances may get requests");
+      .more("failures", "dead instances may get requests")
+      .lumps(Lumping::kOfEvent);
 }
 
 }  // namespace
@@ -43,7 +46,8 @@ void declare(Declaration<HealthCheckKeys>& keys) {
   keys.key("call", &HealthCheckKeys::call, values::call_reference())
       .help(
           "operation that a check calls, with its work and its calls; default: a check needs only "
-          "a live process");
+          "a live process")
+      .role(KeyRole::kProbedOperation);
   keys.boolean("only_connects", &HealthCheckKeys::only_connects)
       .otherwise("false")
       .acts_unless("call")

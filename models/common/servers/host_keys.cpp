@@ -136,7 +136,8 @@ void declare(Declaration<HostKeys>& keys) {
       .help("tasks that may wait for a core; further ones are rejected")
       .setting()
       .more("failures", "requests may wait longer")
-      .less("timeouts", "bursts are rejected sooner");
+      .less("timeouts", "bursts are rejected sooner")
+      .lumps(Lumping::kCrowd);
   keys.count("cores_max", &HostKeys::cores_max)
       .at_least(1)
       .at_most(100000)
@@ -172,7 +173,8 @@ void declare(Declaration<HostKeys>& keys) {
       .help("requests in progress at once; further ones are rejected; default: no limit")
       .setting()
       .more("failures", "more requests share the server")
-      .less("", "requests are rejected sooner");
+      .less("", "requests are rejected sooner")
+      .lumps(Lumping::kCrowd);
   declare_cpu_limit(keys);
   keys.check([](const HostKeys& options, const KeyPlaces& places) {
     if (options.cores_max && *options.cores_max < options.cores) {

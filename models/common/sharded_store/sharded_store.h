@@ -161,6 +161,10 @@ class ShardedStore : public WithMembers<WithClients<structures::StructureServers
 
   /// Makes backups from now on.
   void keep_backups(Duration every);
+
+  /// Null without backups.
+  [[nodiscard]] BackupHost* backups() const { return backups_.get(); }
+
   /// Goes back to the last backup, after the cut-over of a resharding. Requires: it keeps backups.
   [[nodiscard]] EventProgress restore();
   /// The present distribution of the keys over the shards.

@@ -102,12 +102,14 @@ void declare_actions(Declaration<Step>& keys) {
   keys.key("work", &Step::work, values::number_key(QuantityKind::kDuration))
       .at_least("0s")
       .help("CPU time on this server, such as 3ms, {exponential: 3ms} or bytes / 800Mbps")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.key("wait", &Step::wait, values::number_key(QuantityKind::kDuration))
       .at_least("0s")
       .role(KeyRole::kPause)
       .help("delay that uses no core")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.key("call", &Step::call, values::call_reference())
       .help("call an operation and wait for its reply, such as threads.read");
   keys.key("publish", &Step::publish, values::call_reference())
@@ -122,7 +124,8 @@ void declare_actions(Declaration<Step>& keys) {
       .at_most(kTimesMax)
       .help("number of repetitions; with while: the maximum")
       .given()
-      .less();
+      .less()
+      .lumps(Lumping::kCount);
   keys.key("while", &Step::while_true, condition_value())
       .help("repeat while this condition holds, such as value > 3 or reply is time_out");
   keys.key("for_each", &Step::for_each, values::number_key())
@@ -130,13 +133,15 @@ void declare_actions(Declaration<Step>& keys) {
       .at_most(kTimesMax)
       .help("run the steps for each number from 0 up to, but not including, this one")
       .given()
-      .less();
+      .less()
+      .lumps(Lumping::kCount);
   keys.key("for_each_of", &Step::for_each_of, items_value())
       .optional()
       .help("run the steps for each item of a list, or of several: followers, [1, 2, followers]");
   keys.map_of("set", &Step::set, values::number_key(QuantityKind::kNumber))
       .at_least(1)
-      .help("variables of the request; each is a number, a distribution or a formula");
+      .help("variables of the request; each is a number, a distribution or a formula")
+      .lumps(Lumping::kCount);
   keys.key("respond", &Step::respond, answer_value())
       .help("reply now; the following steps run in the background")
       .design();
@@ -191,7 +196,7 @@ void declare(Declaration<ChangeKeys>& keys) {
 
 void declare(Declaration<Way>& keys) {
   keys.about("One way of a branch");
-  keys.ratio("share", &Way::share).help("probability of this way").given();
+  keys.ratio("share", &Way::share).help("probability of this way").given().lumps(Lumping::kShare);
   keys.key("when", &Way::when, condition_value())
       .help("condition; the first way whose condition holds is taken; the last way may have none");
   keys.list_of("steps", &Way::steps, values::object<Step>()).help("steps of this way");
@@ -222,7 +227,8 @@ void declare_request_fields(Declaration<Step>& keys) {
       .otherwise("200B")
       .help(
           "with call and publish: size of the request; with respond and return: size of the reply")
-      .given();
+      .given()
+      .lumps(Lumping::kSize);
   keys.list_of("changes", &Step::changes, values::object<ChangeKeys>())
       .help(
           "with call and publish: changes that happen together or not at all, for a ledger or for "
@@ -253,15 +259,18 @@ void declare(Declaration<Step>& keys) {
       .at_most(kAtOnceMax)
       .help("with for_each: numbers in progress at once; default: 1")
       .setting()
-      .more("", "the callee gets more calls at once");
+      .more("", "the callee gets more calls at once")
+      .lumps(Lumping::kCount);
   keys.ratio("contention", &Step::contention)
       .help("with work: share that only one core can do at a time, for example under a lock")
       .given()
-      .less();
+      .less()
+      .lumps(Lumping::kSteady);
   keys.ratio("coherency", &Step::coherency)
       .help("with work: added for each other busy core, with which this one exchanges data")
       .given()
-      .less();
+      .less()
+      .lumps(Lumping::kSteady);
   keys.key("timeout", &Step::timeout, values::number_key(QuantityKind::kDuration))
       .more_than("0s")
       .otherwise("1s")
@@ -270,7 +279,8 @@ void declare(Declaration<Step>& keys) {
       .setting()
       .more("timeouts", "a hung server holds its callers for longer")
       .less("timeouts fault", "slow answers count as failures")
-      .usual("10ms", "");
+      .usual("10ms", "")
+      .lumps(Lumping::kSteady);
   keys.include(&Step::policy);
   keys.boolean("ignore_failure", &Step::ignore_failure)
       .otherwise("false")

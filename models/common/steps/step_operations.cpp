@@ -186,12 +186,14 @@ void limit_jump_of_steps(const std::string& owner,
                          JumpLimit& limit) {
   for (const auto& [operation, program] : programs) {
     if (program.reads_clock) {
-      limit.refuse(owner + "." + operation + " uses now in a formula");
+      limit.refuse(owner + "." + operation + " uses now in a formula",
+                   "take now out of that formula");
     }
   }
   for (const auto& [name, held] : holds) {
     if (held.cache == nullptr) {
-      limit.refuse(owner + " holds " + name + ", whose state must be simulated");
+      limit.refuse(owner + " holds " + name + ", whose state must be simulated",
+                   "replace it by the time of its work");
     }
   }
 }

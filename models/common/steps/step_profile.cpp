@@ -24,12 +24,14 @@ struct Reach {
   std::size_t lane = 0;
   double known = 1;  ///< `times` without the factors that only a run shows
   Profile::Chance chance{.times = 1};
+  double written = 1;  ///< see `Profile::Work::written_times`
 
   [[nodiscard]] Reach repeated(double more) const {
     Reach reach = *this;
     reach.times *= more;
     reach.certain = certain && more >= 1;
     reach.known *= more > 0 ? more : 1;
+    reach.written *= more > 0 ? more : 1;
     reach.chance.times *= more;
     return reach;
   }
@@ -51,6 +53,17 @@ struct Reach {
     Reach reach = *this;
     reach.lane = other;
     return reach;
+  }
+
+  [[nodiscard]] Profile::Work piece(const Law& time) const {
+    return {.time = time, .times = times, .lane = lane, .chance = chance, .written_times = written};
+  }
+
+  /// The distribution of a number, or of the variable that is its whole formula.
+  [[nodiscard]] std::optional<Law> law_of(const NumberKey& number) const {
+    const auto variable =
+        variables->find(number.formula ? number.formula->lone_name().value_or("") : "");
+    return variable == variables->end() ? number.law : variable->second;
   }
 
   /// The key of a call or a hold, as `Profile::Call::key`. Each place that draws one has its own.
@@ -273,7 +286,8 @@ void add_call(const Step& step,
                      .lane = sent.lane,
                      .passes_bytes = name_in_bytes(step) == "bytes",
                      .chance = sent.chance,
-                     .reply_name = step.as.value_or("")};
+                     .reply_name = step.as.value_or(""),
+                     .written_times = sent.written};
   sum.has_unknown_sizes =
       sum.has_unknown_sizes || (step.bytes && !step.bytes->law && !call.passes_bytes);
   call.has_unknown_bytes = step.bytes && !step.bytes->law && !call.passes_bytes &&
@@ -303,6 +317,41 @@ void add_call(const Step& step,
   }
 }
 
+Profile::Burst begun_burst(const Reach& reach, const Profile::Operation& sum) {
+  return {.written_times = reach.written,
+          .repeats = Law::constant(1.0),
+          .works = {sum.works.size(), 0},
+          .calls = {sum.calls.size(), 0}};
+}
+
+void end_burst(Profile::Burst burst, Profile::Operation& sum) {
+  burst.works.second = sum.works.size();
+  burst.calls.second = sum.calls.size();
+  sum.bursts.push_back(std::move(burst));
+}
+
+/// The inner steps of a step, which it may repeat.
+void add_loop(const Step& step, const Reach& reach, Profile::Operation& sum) {
+  const std::optional<NumberKey>& count = step.for_each ? step.for_each : step.repeat;
+  const double times = times_of(step);
+  const std::optional<Law> repeats = count       ? reach.law_of(*count)
+                                     : times > 1 ? std::optional(Law::constant(times))
+                                                 : std::nullopt;
+  Profile::Burst burst = begun_burst(reach, sum);
+  Reach inner = reach.repeated(times);
+  if (repeats && repeats->mean() > 0) {
+    inner.written = reach.written * repeats->mean();
+  }
+  add(step.steps, inner, sum);
+  if (repeats && repeats->mean() > 0) {
+    burst.repeats = *repeats;
+    burst.at_once = static_cast<double>(step.at_once.value_or(1));
+    end_burst(burst, sum);
+  }
+  sum.has_open_amounts =
+      sum.has_open_amounts || (!repeats && times == 0) || (step.work && !step.work->law);
+}
+
 void add(const Step& step, Reach reach, Profile::Operation& sum) {
   reach = with_known_loops(reach, sum);
   sum.precision = std::min(sum.precision, precision_of(step));
@@ -315,18 +364,13 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
     }
   }
   if (step.work && step.work->law) {
-    sum.works.push_back({.time = *step.work->law,
-                         .times = reach.times,
-                         .lane = reach.lane,
-                         .chance = reach.chance});
+    sum.works.push_back(reach.piece(*step.work->law));
     sum.serial_ns += reach.times * step.work->law->mean() * step.contention.value_or(0);
   }
   if (step.wait && step.wait->law) {
-    sum.delays.push_back({.time = *step.wait->law,
-                          .times = reach.times,
-                          .lane = reach.lane,
-                          .chance = reach.chance});
+    sum.delays.push_back(reach.piece(*step.wait->law));
   }
+  sum.fail_share += step.fail ? reach.times : 0;
   if (step.respond || step.finish) {
     add_reply(step, reach, sum);
   }
@@ -344,14 +388,17 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
   const std::size_t body = at_once > 1 && times > 1
                                ? LaneFork(sum, block).add(std::ceil(times / at_once) / times)
                                : block;
-  add(step.steps, reach.repeated(times).in_lane(body), sum);
+  add_loop(step, reach.in_lane(body), sum);
   for (std::size_t inner = first_call; !step.call && inner < sum.calls.size(); ++inner) {
     Profile::Call& call = sum.calls[inner];
     call.pool = call.pool || !call.is_awaited ? call.pool : pool_of(step.policy, "");
   }
   if (step.parallel) {
     LaneFork fork(sum, reach.lane);
+    Profile::Burst burst = begun_burst(reach, sum);
     add(*step.parallel, reach, sum, &fork);
+    burst.at_once = static_cast<double>(step.parallel->size());
+    end_burst(burst, sum);
   }
   add_ways(step, reach, sum);
 }

@@ -70,7 +70,8 @@ void declare(Declaration<Cdn::Options>& keys) {
       .setting()
       .more("", "answers are older")
       .weakens()
-      .less("", "the store gets more reads");
+      .less("", "the store gets more reads")
+      .lumps(Lumping::kTimer);
   keys.duration("stale_for", &Options::stale_for)
       .more_than("0s")
       .help(

@@ -40,7 +40,8 @@ void declare(Declaration<WarmKeys>& keys) {
   keys.bytes("bytes", &WarmKeys::bytes)
       .at_most("4095MiB")
       .help("size of each; default: that of a reply behind the cache, or else 200B")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
 }
 
 Value<WarmKeys> warm_value() {
@@ -122,7 +123,8 @@ void declare(Declaration<CacheOptions>& keys) {
       .setting()
       .more("", "keys move to other servers")
       .less("", "the keys are spread less evenly")
-      .usual("1", "4096");
+      .usual("1", "4096")
+      .lumps(Lumping::kSteady);
   keys.count("copies", &Options::copies)
       .at_least(1)
       .at_most(kCopiesMax)
@@ -135,11 +137,20 @@ void declare(Declaration<CacheOptions>& keys) {
       .more("busy fault", "the cache holds fewer objects, and its client must write each copy")
       .less("", "a dead server loses more objects")
       .weakens()
-      .usual("1", "5");
+      .usual("1", "5")
+      .lumps(Lumping::kSteady);
   keys.include(&Options::memory);
   declare_contents(keys);
-  keys.law("get", &Options::get).otherwise("20us").help("CPU time of a lookup").given();
-  keys.law("put", &Options::put).otherwise("20us").help("CPU time of a put or delete").given();
+  keys.law("get", &Options::get)
+      .otherwise("20us")
+      .help("CPU time of a lookup")
+      .given()
+      .lumps(Lumping::kTime);
+  keys.law("put", &Options::put)
+      .otherwise("20us")
+      .help("CPU time of a put or delete")
+      .given()
+      .lumps(Lumping::kTime);
   declare_misses(keys);
   keys.money("transfer_price", &Options::transfer_price)
       .role(KeyRole::kTransferPrice)

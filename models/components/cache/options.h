@@ -37,7 +37,8 @@ void declare_contents(Declaration<Options>& keys) {
       .help(
           "a measured share of hits, whatever the keys are; after a loss of objects, it returns as "
           "they are read again; default: the keys and the policy decide")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
 }
 
 /// The keys of a cache with servers of its own.

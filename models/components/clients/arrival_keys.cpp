@@ -184,7 +184,11 @@ void declare(Declaration<ArrivalKeys>& keys) {
       .help("time between two requests of each user, such as heartbeats; the users take turns")
       .given()
       .more();
-  keys.law("every", &ArrivalKeys::every).help("time between two arrivals").given().more();
+  keys.law("every", &ArrivalKeys::every)
+      .help("time between two arrivals")
+      .given()
+      .more()
+      .lumps(Lumping::kTimer);
   keys.key("curve", &ArrivalKeys::curve, curve_value())
       .optional()
       .at_least(1)

@@ -163,13 +163,14 @@ void Clients::report_slow_processes(SlowProcesses& processes) const {
 void Clients::limit_jump(JumpLimit& limit) const {
   limit_jump_of_steps(name(), programs_, options_.holds, limit);
   if (!options_.holds.empty()) {
-    limit.refuse("the devices of " + name() + " hold data");
+    limit.refuse("the devices of " + name() + " hold data", "leave out its holds");
   }
   if (options_.arrivals && options_.arrivals->trace) {
-    limit.refuse("the arrivals of " + name() + " are recorded");
+    limit.refuse("the arrivals of " + name() + " are recorded",
+                 "write a curve instead of the trace");
   }
   if (limit.now() - limit.stretch() < options_.ramp_up) {
-    limit.refuse(name() + " is still ramping up");
+    limit.refuse(name() + " is still ramping up", "shorten its ramp_up");
   }
 }
 
@@ -180,6 +181,18 @@ const LoadCourse* Clients::load_course() const {
 void Clients::follow_calendar() {
   if (source_) {
     source_->follow_calendar(region().world());
+  }
+}
+
+/// Only independent arrivals can be drawn again.
+bool Clients::can_rest() const {
+  const std::optional<ArrivalKeys>& load = options_.arrivals;
+  return !options_.population && (!load || (!load->constant && !load->every && !load->trace));
+}
+
+void Clients::rest(bool begins) {
+  if (source_) {
+    source_->rest(begins, region().world());
   }
 }
 

@@ -94,6 +94,8 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   void limit_jump(JumpLimit& limit) const override;
   [[nodiscard]] const LoadCourse* load_course() const override;
   void follow_calendar() override;
+  [[nodiscard]] bool can_rest() const override;
+  void rest(bool begins) override;
   void on_failed(Region& here, const FailedRequest& request) const override;
   [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
 

@@ -50,16 +50,19 @@ void declare(Declaration<RequestKeys>& keys) {
   keys.ratio("share", &RequestKeys::share)
       .otherwise("100%")
       .help("share of these users' requests")
-      .given();
+      .given()
+      .lumps(Lumping::kShare);
   keys.text("as", &RequestKeys::as).help("name in the results; default: the name of the operation");
   keys.law("key", &RequestKeys::key, QuantityKind::kCount)
       .scales_as(Scaling::kKeyRange)
       .help("key of the request; default: the key of the clients")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.law("bytes", &RequestKeys::bytes, QuantityKind::kBytes)
       .otherwise("200B")
       .help("size of the request")
-      .given();
+      .given()
+      .lumps(Lumping::kSize);
   keys.count("priority", &RequestKeys::priority)
       .at_most(kPriorityMax)
       .otherwise("0")
@@ -99,13 +102,15 @@ void declare_closed_loop(Declaration<Clients::Options>& keys) {
       .at_most(Clients::kPopulationMax)
       .help("closed loop: number of users; each waits for its reply")
       .given()
-      .less();
+      .less()
+      .lumps(Lumping::kSteady);
   keys.law("think_time", &Options::think)
       .formerly("think")
       .acts_with("population")
       .help("closed loop: time between a reply and the next request")
       .given()
-      .more();
+      .more()
+      .lumps(Lumping::kTimer);
   keys.duration("ramp_up", &Options::ramp_up)
       .otherwise("0s")
       .acts_with("population")
@@ -117,7 +122,8 @@ void declare_user_network(Declaration<Clients::Options>& keys) {
   using Options = Clients::Options;
   keys.law("access", &Options::access)
       .help("one-way latency of the users' network, such as mobile")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.bandwidth("bandwidth", &Options::bandwidth)
       .more_than("0bps")
       .help("of each user's device, each way; default: unlimited")
@@ -140,24 +146,28 @@ void declare(Declaration<Clients::Options>& keys) {
   keys.law("key", &Options::key, QuantityKind::kCount)
       .scales_as(Scaling::kKeyRange)
       .help("key of the request; default: the user id")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.ratio("new_keys", &Options::new_keys)
       .help(
           "share of the requests whose key is requested for the first time, so no cache has it; "
           "default: none, and a doubt if the verdict depends on that")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   declare_closed_loop(keys);
   keys.count("users", &Options::users)
       .scales_as(Scaling::kAmount)
       .at_least(1)
       .otherwise("1M")
       .help("number of user ids; each request has a random one")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.law("bytes", &Options::bytes, QuantityKind::kBytes)
       .otherwise("200B")
       .acts_with("calls")
       .help("with calls: size of the request")
-      .given();
+      .given()
+      .lumps(Lumping::kSize);
   keys.count("priority", &Options::priority)
       .at_most(kPriorityMax)
       .otherwise("0")

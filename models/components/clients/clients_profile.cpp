@@ -105,7 +105,8 @@ Profile Clients::profile(const Options& options) {
          !key,
          options.think.value_or(Law()).mean(),
          options.arrivals && is_regular(*options.arrivals) && share == 1,
-         options.new_keys.has_value()});
+         options.new_keys.has_value(),
+         (options.arrivals ? options.arrivals->every : options.think).value_or(Law())});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;

@@ -27,6 +27,13 @@ class Clients::Source final : public Event {
     }
   }
 
+  void rest(bool begins, const World& world) {
+    clients_.kernel().cancel(*this);
+    if (!begins) {
+      schedule_after(world.horizon());
+    }
+  }
+
   [[nodiscard]] const Arrivals& arrivals() const { return arrivals_; }
 
   double set_factor(double factor) {

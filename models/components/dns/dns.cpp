@@ -343,7 +343,8 @@ void Dns::limit_jump(JumpLimit& limit) const {
         static_cast<double>(choices - 1) / static_cast<double>(options_.resolvers);
     limit.need(
         Law::to_duration(static_cast<double>(options_.ttl.count()) * variance / (kError * kError)),
-        "the answers of " + name() + " change slowly");
+        "the answers of " + name() + " change slowly",
+        "give it more resolvers or a shorter ttl");
   }
 }
 

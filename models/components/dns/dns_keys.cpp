@@ -98,7 +98,8 @@ void declare(Declaration<Dns::Options>& keys) {
       .help("which address resolvers get: one with the lowest latency, or a random one by weight")
       .design();
   keys.list_of("weights", &Options::weights, values::count<std::int64_t>().at_most("1M"))
-      .help("with weighted: weight of each entry of to, in order; default: 1");
+      .help("with weighted: weight of each entry of to, in order; default: 1")
+      .lumps(Lumping::kSteady);
   keys.duration("ttl", &Options::ttl)
       .more_than("0s")
       .otherwise("60s")
@@ -112,7 +113,8 @@ void declare(Declaration<Dns::Options>& keys) {
       .at_most(100000)
       .otherwise("100")
       .help("resolvers, such as those of internet providers; each serves a share of the users")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.object("check", &Options::check).otherwise("{}").help("health checks of each address");
   keys.key("client", &Options::client, client_value())
       .help(

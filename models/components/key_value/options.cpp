@@ -123,7 +123,8 @@ void declare_copies(Declaration<Options>& keys) {
       .scales_as(Scaling::kAmount)
       .otherwise("1M")
       .help("keys that exist at the start: all numbers below this one")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.count("n", &Options::n)
       .at_least(1)
       .at_most(kCopiesMax)
@@ -135,12 +136,14 @@ void declare_copies(Declaration<Options>& keys) {
       .more("fault", "each key takes more space and more writes")
       .less("", "fewer faults lose a key")
       .weakens()
-      .usual("1", "7");
+      .usual("1", "7")
+      .lumps(Lumping::kSteady);
   keys.map_of("copies", &Options::copies, values::count<std::int64_t>().at_most("16"))
       .role(KeyRole::kCopies)
       .help(
           "instead of n: copies in each region, such as {east: 3, west: 2}; callers use the nodes "
-          "of their own region, also if these have no copies");
+          "of their own region, also if these have no copies")
+      .lumps(Lumping::kSteady);
   keys.key("r", &Options::r, quorum_value())
       .otherwise("2")
       .help(
@@ -151,7 +154,8 @@ void declare_copies(Declaration<Options>& keys) {
       .setting()
       .more("", "reads wait for more copies")
       .less("fault failures", "a read may miss a write")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.key("w", &Options::w, quorum_value())
       .otherwise("2")
       .help("copies that a write waits for; local: as for r")
@@ -161,7 +165,8 @@ void declare_copies(Declaration<Options>& keys) {
       .from("1")
       .guards(Danger::kLostWrites, 3)
       .less("fault failures", "a fault may lose a write")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
 }
 
 void declare_repair(Declaration<Options>& keys) {
@@ -237,7 +242,8 @@ void declare_hints(Declaration<Options>& keys) {
       .setting()
       .more("", "hints take more space")
       .less("", "more missed writes are dropped")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare_background(Declaration<Options>& keys) {
@@ -388,7 +394,8 @@ void declare_row_moves(Declaration<KeyValueOptions>& keys) {
       .help(
           "size of a value that exists at the start, and the least size of one that moves to "
           "another node; default: 1KiB, but in replies the mean of the written values")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.bandwidth("copy_rate", &Options::copy_rate)
       .help(
           "rate at which the rows move to or from added or removed nodes, over all of them, or to "
@@ -420,7 +427,8 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .setting()
       .more("", "keys move to other servers")
       .less("", "the keys are spread less evenly")
-      .usual("1", "4096");
+      .usual("1", "4096")
+      .lumps(Lumping::kSteady);
   keys.key("shard_by", &Options::shard_by, policies::shard_by_value())
       .otherwise("ring")
       .help("algorithm that chooses the servers of a key")
@@ -438,11 +446,13 @@ void declare(Declaration<KeyValueOptions>& keys) {
   keys.law("read", &Options::read)
       .otherwise("{exponential: 200us}")
       .help("CPU time to read one copy")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.law("write", &Options::write)
       .otherwise("{exponential: 100us}")
       .help("CPU time to write one copy")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   declare_node_timeouts(keys);
   declare_client(keys, &Options::client);
   declare_background(keys);

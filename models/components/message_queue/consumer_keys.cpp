@@ -12,7 +12,8 @@ void declare_limits_of_broker(Declaration<ConsumerKeys>& keys) {
           "deliveries that may wait for their acknowledgement, whatever the number of workers; "
           "default: no limit")
       .setting()
-      .more("busy", "more messages are repeated after a fault");
+      .more("busy", "more messages are repeated after a fault")
+      .lumps(Lumping::kSteady);
   keys.duration("silent_for", &ConsumerKeys::silent_for)
       .at_least("1s")
       .help(
@@ -39,7 +40,8 @@ void declare_redelivery(Declaration<ConsumerKeys>& keys) {
       .setting()
       .more("failures", "a bad message is repeated more often")
       .less("failures", "more messages become dead letters")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.key("dead_letters", &ConsumerKeys::dead_letters, values::call_reference())
       .help("the queue that then gets it, such as failed.publish; default: it is only counted");
   keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
@@ -66,7 +68,8 @@ void declare_fetching(Declaration<ConsumerKeys>& keys) {
           "messages of a partition that a worker fetches at once; timeout runs from the fetch for "
           "all of them, as a visibility timeout does; needs in_order: false; default: no batches")
       .setting()
-      .less();
+      .less()
+      .lumps(Lumping::kSteady);
   keys.count("prefetch", &ConsumerKeys::prefetch)
       .at_least(1)
       .at_most(65535)
@@ -77,7 +80,8 @@ void declare_fetching(Declaration<ConsumerKeys>& keys) {
       .acts_with("in_order", {"false"})
       .setting()
       .more("busy", "messages wait behind a slow worker")
-      .less("fault", "workers wait for a round trip after each message");
+      .less("fault", "workers wait for a round trip after each message")
+      .lumps(Lumping::kSteady);
   keys.check([](const ConsumerKeys& options, const KeyPlaces& places) {
     if (options.prefetch > 1 && (options.group || options.batch)) {
       places.error("prefetch",
@@ -106,7 +110,8 @@ void declare(Declaration<ConsumerKeys>& keys) {
           "instance")
       .setting()
       .more("busy", "the consumer gets more messages at once")
-      .less("timeouts", "a backlog drains more slowly");
+      .less("timeouts", "a backlog drains more slowly")
+      .lumps(Lumping::kSteady);
   keys.boolean("in_order", &ConsumerKeys::in_order)
       .otherwise("true")
       .help("process the messages of a partition one by one; false: in any order")
@@ -117,7 +122,8 @@ void declare(Declaration<ConsumerKeys>& keys) {
   keys.bytes("bytes", &ConsumerKeys::bytes)
       .at_most("4095MiB")
       .help("size of a delivered message; default: that of the published one")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   declare_limits_of_broker(keys);
   declare_fetching(keys);
   declare_timeout(keys, &ConsumerKeys::timeout);

@@ -35,7 +35,8 @@ void declare_polls(Declaration<GroupKeys>& keys) {
           "batches; default: 500 with max_poll_interval, otherwise no batches")
       .setting()
       .more("", "a batch takes longer")
-      .less("", "there are more polls");
+      .less("", "there are more polls")
+      .lumps(Lumping::kSteady);
   keys.bytes("fetch_bytes", &GroupKeys::fetch_bytes)
       .at_least("1B")
       .at_most("1GiB")
@@ -43,7 +44,8 @@ void declare_polls(Declaration<GroupKeys>& keys) {
           "how much of a partition a member fetches ahead, but at least one message; default: 100 "
           "messages, or one batch")
       .setting()
-      .more("busy", "a member needs more memory");
+      .more("busy", "a member needs more memory")
+      .lumps(Lumping::kSteady);
 }
 
 }  // namespace

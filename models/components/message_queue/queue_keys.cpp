@@ -32,7 +32,8 @@ void declare_raft(Declaration<MessageQueue::Options>& keys) {
       .help(
           "with raft: time until a follower starts an election if the leader's connection is "
           "reset; default: it waits for its timeout")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   for (const char* const key : {"in_sync_min", "lag_max", "return_leaders_every"}) {
     keys.included(key).acts_unless("replication", {"raft"});
   }
@@ -70,7 +71,8 @@ void declare_crashes(Declaration<MessageQueue::Options>& keys) {
   keys.law("restart_takes", &Options::restart_takes)
       .otherwise("0s")
       .help("time in which a restarted broker refuses calls")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare_in_sync_set(Declaration<MessageQueue::Options>& keys) {
@@ -85,7 +87,8 @@ void declare_in_sync_set(Declaration<MessageQueue::Options>& keys) {
       .setting()
       .more("", "a fault stops the publishers sooner")
       .less("fault failures", "a fault may lose a message")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kOfEvent);
   keys.duration("lag_max", &Options::lag_max)
       .more_than("0s")
       .otherwise("10s")
@@ -152,7 +155,8 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .setting()
       .more("failures", "large messages hold up small ones")
       .less("", "more messages are rejected")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kSteady);
   keys.object("publisher", &Options::publisher)
       .help("short for timeout, deadline and retry of client");
   declare_client(keys, &Options::client);
@@ -236,12 +240,14 @@ void declare_costs(Declaration<MessageQueue::Options>& keys) {
   keys.law("publish", &Options::publish)
       .otherwise("50us")
       .help("CPU time to accept a message; without disk, including its flush")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   declare_disk(keys, &Options::disk);
   keys.law("deliver", &Options::deliver)
       .otherwise("20us")
       .help("CPU time to send a message to a consumer or a replica")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.duration("kb_work", &Options::kb_work)
       .otherwise("0s")
       .at_most("1s")
@@ -266,7 +272,8 @@ void declare_backlog_limits(Declaration<MessageQueue::Options>& keys) {
       .setting()
       .more("failures", "messages may wait longer")
       .less("", "more messages are rejected or dropped")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kCrowd);
   keys.choice<MessageQueue::WhenFull>("when_full",
                                       &Options::when_full,
                                       {{"reject", MessageQueue::WhenFull::kReject},
@@ -305,7 +312,8 @@ void declare(Declaration<MessageQueue::Options>& keys) {
       .otherwise("4")
       .help("number of partitions; messages with the same key stay in order")
       .setting()
-      .more("busy", "keys get other partitions");
+      .more("busy", "keys get other partitions")
+      .lumps(Lumping::kSteady);
   keys.duration("metadata_every", &Options::metadata_every)
       .at_least("1ms")
       .otherwise("5min")

@@ -35,16 +35,19 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .scales_as(Scaling::kAmount)
       .otherwise("0")
       .help("objects that exist at the start: the keys below this number")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.law("bytes", &Options::bytes, QuantityKind::kBytes)
       .otherwise("100kB")
       .acts_unless("objects", {"0"})
       .help("size of these objects; a new one has the size of its put")
-      .given();
+      .given()
+      .lumps(Lumping::kSize);
   keys.law("latency", &Options::latency)
       .otherwise("{p50: 25ms, p99: 150ms}")
       .help("time until the first byte of a request")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.bandwidth("bandwidth", &Options::bandwidth)
       .more_than("0bps")
       .otherwise("800Mbps")
@@ -56,7 +59,8 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .help(
           "with several regions: time until a change is copied; the others answer with what they "
           "have meanwhile; default: it is copied at once, and a missing object is fetched")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.boolean("streams", &Options::streams)
       .otherwise("false")
       .acts_with("client")

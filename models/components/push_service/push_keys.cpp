@@ -25,18 +25,21 @@ void declare_push_users(Declaration<PushService::Options>& keys) {
       .at_most(4000000000)
       .otherwise("1M")
       .help("number of users; the connected ones are spread evenly over the user ids")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.count("connected", &Options::connected)
       .scales_as(Scaling::kAmount)
       .at_most(4000000000)
       .otherwise("100k")
       .help("users who are connected at the start; with one name, in all regions together")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.bytes("connection_bytes", &Options::connection_bytes)
       .at_most("1GB")
       .otherwise("10kB")
       .help("memory of an open connection, for the size and the price of the servers")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
 }
 
 void declare_connecting(Declaration<PushService::Options>& keys) {
@@ -44,7 +47,8 @@ void declare_connecting(Declaration<PushService::Options>& keys) {
   keys.law("connect", &Options::connect)
       .otherwise("200us")
       .help("CPU time of a new connection, including its encryption")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.list_of("handshake", &Options::handshake, values::object<Step>())
       .help(
           "further steps of a new connection, such as [{call: auth.check}] or [{wait: 100ms}]; "
@@ -54,13 +58,15 @@ void declare_connecting(Declaration<PushService::Options>& keys) {
       .help(
           "a server closes a connection at this age, and its device connects again; default: never")
       .setting()
-      .more("busy failures", "new servers get their share of the users later");
+      .more("busy failures", "new servers get their share of the users later")
+      .lumps(Lumping::kTimer);
   keys.law("reconnect_after", &Options::reconnect_after)
       .otherwise("{uniform: {low: 1s, high: 10s}}")
       .help("time until a disconnected user connects again")
       .setting()
       .more("fault", "users are offline for longer")
-      .less("fault", "users return in a burst");
+      .less("fault", "users return in a burst")
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare_send_buffer(Declaration<PushService::Options>& keys) {
@@ -72,7 +78,8 @@ void declare_send_buffer(Declaration<PushService::Options>& keys) {
           "the most that a connection keeps for a device that reads slowly, or is one of the "
           "stalled_devices that a timeline sets; default: no limit")
       .setting()
-      .more("failures", "slow devices take more memory, and get older messages");
+      .more("failures", "slow devices take more memory, and get older messages")
+      .lumps(Lumping::kSteady);
   keys.choice<WhenFull>(
           "when_full",
           &Options::when_full,
@@ -135,12 +142,17 @@ void declare(Declaration<PushService::Options>& keys) {
           "close a connection that had no message for this time, to the second; with "
           "long_polling, the user connects again at once; default: never")
       .setting();
-  keys.law("push", &Options::push).otherwise("50us").help("CPU time to push one message").given();
+  keys.law("push", &Options::push)
+      .otherwise("50us")
+      .help("CPU time to push one message")
+      .given()
+      .lumps(Lumping::kTime);
   declare_connecting(keys);
   declare_send_buffer(keys);
   keys.law("start_up", &Options::start_up)
       .help("time until a new or restarted server accepts connections; default: 0s")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.include(&Options::stop);
   keys.included("pre_stop")
       .help("a removed server closes its connections evenly over this time; default: 0s");

@@ -155,13 +155,14 @@ void PushService::note_quiet_connections(Notices& notices) const {
 void PushService::limit_jump(JumpLimit& limit) const {
   limit_jump_of_steps(name(), handshake_, {}, limit);
   if (options_.max_age && !options_.handshake.empty()) {  // A failing handshake drains them slowly.
-    limit.refuse("the connections of " + name() + " reach their max_age only in simulated time");
+    limit.refuse("the connections of " + name() + " reach their max_age only in simulated time",
+                 "leave out max_age or handshake");
   }
   if (stalled_ > 0 || buffers_->full_at()) {
-    limit.refuse("the send buffers of " + name() + " fill");
+    limit.refuse("the send buffers of " + name() + " fill", "raise its send_buffer");
   }
   if (has_lost_many_ && (options_.max_age || is_closed_by_proxy_)) {
-    limit.refuse("many connections of " + name() + " have the same age");
+    limit.refuse("many connections of " + name() + " have the same age", "leave out max_age");
   }
 }
 

@@ -21,7 +21,8 @@ void declare_connections(Declaration<SqlOptions>& keys) {
           "while it is served; further ones are refused as overloaded; default: no limit")
       .setting()
       .more("failures", "each connection takes memory of the database")
-      .less("", "connections are refused sooner");
+      .less("", "connections are refused sooner")
+      .lumps(Lumping::kSteady);
 }
 
 void declare_connections(Measures<Sql>& measures) {

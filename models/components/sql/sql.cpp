@@ -6,6 +6,7 @@
 #include "models/algorithms/placement/balance.h"
 #include "models/common/control/control_group.h"
 #include "models/common/engines/pool_turnover.h"
+#include "models/common/replication/backup_host.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/components/sql/planned_moves.h"
@@ -280,8 +281,12 @@ void declare(Measures<Sql>& measures) {
 /// Idle standby copies cause a warning only if the primary is too busy.
 void Sql::limit_jump(JumpLimit& limit) const {
   PoolTurnover::limit_jump(*this, limit);
+  if (backups() != nullptr) {
+    backups()->limit_jump(name() + ".backup.every", limit);
+  }
   if (!options_.tables.empty()) {
-    limit.refuse("the rows of " + name() + " have values, which must be simulated");
+    limit.refuse("the rows of " + name() + " have values, which must be simulated",
+                 "describe them by rows instead of tables");
   }
   const ReplicationKeys& keys = rules().replication;
   // A dead server returns only by an entry of the timeline, and no jump leads up to such an entry.
@@ -289,12 +294,20 @@ void Sql::limit_jump(JumpLimit& limit) const {
     if (const StoreMember& source = primary(one->shard());
         (keys.log_length || keys.log_size) && has_member(one->index()) && one->host().up() &&
         !source.is_followed_by(*one)) {
-      limit.refuse("a replica of " + name() + " is away, and the log may not reach back to it");
+      limit.refuse("a replica of " + name() + " is away, and the log may not reach back to it",
+                   "leave out log_length and log_size");
     }
   }
   if (moves() != nullptr && moves()->is_busy() &&
       moves()->map().stage == ShardMap::Stage::kSettled) {
-    limit.refuse("the old shards of " + name() + " are deleting their rows");
+    limit.refuse("the old shards of " + name() + " are deleting their rows",
+                 "test that in a short run of its own");
+  }
+}
+
+void Sql::follow_calendar() {
+  if (backups() != nullptr) {
+    backups()->follow_calendar();
   }
 }
 

@@ -77,6 +77,7 @@ class Sql final : public ShardedStore {
   void restart_statistics() override;
   void report_notices(Notices& notices) const override;
   void limit_jump(JumpLimit& limit) const override;
+  void follow_calendar() override;
   void add_stocks(Time now, std::vector<Stock>& stocks) override;
   [[nodiscard]] Reading violations() const override;
 

@@ -53,7 +53,8 @@ void declare_sharding(Declaration<Sql::Options>& keys) {
       .setting()
       .more("", "keys move to other servers")
       .less("", "the keys are spread less evenly")
-      .usual("1", "4096");
+      .usual("1", "4096")
+      .lumps(Lumping::kSteady);
 }
 
 }  // namespace
@@ -67,14 +68,16 @@ void declare(Declaration<Sql::Options>& keys) {
       .help(
           "rows that exist from the start: all numbers below this one; with it, rows have content, "
           "and can move to other shards; default: the simulation covers only the log")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.bytes("row_bytes", &Options::row_bytes)
       .acts_with("rows")
       .at_most("4095MiB")
       .otherwise("300B")
       .role(KeyRole::kRowBytes)
       .help("size of a row: in replies, in the log and in copies")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.include(&Options::replication);
   keys.included("replicas").unless("regions");
   keys.include(&Options::regions);
@@ -96,18 +99,21 @@ void declare(Declaration<Sql::Options>& keys) {
   keys.law("read", &Options::read)
       .otherwise("{exponential: 2ms}")
       .help("CPU time of a read")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.law("write", &Options::write)
       .otherwise("{exponential: 4ms}")
       .help(
           "CPU time of a write or transaction on the primary; without disk and flush, it includes "
           "the log flush")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   keys.law("apply", &Options::apply)
       .otherwise("{exponential: 1ms}")
       .acts_unless("replicas", {"1"})
       .help("CPU time to apply a write on a replica")
-      .given();
+      .given()
+      .lumps(Lumping::kTime);
   declare_locks(keys);
   keys.map_of("tables", &Options::tables, values::object<TableKeys>())
       .help(

@@ -19,7 +19,8 @@ void declare(Declaration<BackupKeys>& keys) {
       .setting()
       .less("", "backups take more of the servers")
       .more("", "a restore loses more writes")
-      .weakens();
+      .weakens()
+      .lumps(Lumping::kDated);
 }
 
 void declare_storage(Declaration<SqlOptions>& keys) {

@@ -20,7 +20,8 @@ void declare(Declaration<TableKeys>& keys) {
       .at_most("1T")
       .otherwise("0")
       .help("the keys below this number have a row from the start, which costs no memory")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.integer("start", &TableKeys::start)
       .at_least(0)
       .at_most("1T")
@@ -31,7 +32,8 @@ void declare(Declaration<TableKeys>& keys) {
       .at_most("1GB")
       .otherwise("200B")
       .help("size of a row: in replies, in the log and in copies")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.boolean("sorted", &TableKeys::sorted)
       .otherwise("false")
       .help(

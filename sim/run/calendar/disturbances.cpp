@@ -16,6 +16,8 @@ namespace {
 constexpr Duration kUnstatedTimersMax = 5min;
 constexpr Duration kUsualUnstatedTimers = 5s;
 
+constexpr const char* kInShortRun = "test that event in a short run of its own";
+
 /// A detector looks only now and then, and a reaction takes further steps.
 Time after_timer(Time start, Duration timer) {
   return add_saturating(start, std::min(timer, kNever / 2) / 2 * 3);
@@ -65,13 +67,22 @@ Duration Disturbances::avoidance_of(const std::string& component) const {
 
 void Disturbances::look_at_timeline() {
   const Time changed = timeline_.changed_at();
-  if (std::exchange(timeline_changed_at_, changed) == changed) {
+  const Time before = std::exchange(timeline_changed_at_, changed);
+  if (before == changed) {
     return;
   }
+  bool is_named = false;
   calls_.timeline = timeline_.events();
   Duration timer = std::max(timers_of(model_.plan(), calls_).reaction, kUsualUnstatedTimers);
   for (const TimelineEvent& event : calls_.timeline) {
     has_had_fault_ = has_had_fault_ || event.is_fault();
+    if (event.since > before && event.components.size() == 1 &&
+        model_.plan().keys.timeline.at(event.entry).verb->leaves_no_change()) {
+      causes_.insert({*event.components.begin(), "timeline " + std::to_string(event.entry)});
+      is_named = true;
+    } else if (event.since > before || (event.until > before && event.until <= changed)) {
+      causes_.insert(Routines::Cause{});
+    }
     for (const std::string& component : event.components) {
       const Time last = event.until.value_or(kTimeMax) <= changed ? *event.until : event.since;
       const bool repeats = model_.plan().keys.timeline.at(event.entry).when.at != event.since;
@@ -79,8 +90,28 @@ void Disturbances::look_at_timeline() {
       timer = std::max(timer, event.verb.is_planned ? longest_delay_of(component) : 0s);
     }
   }
+  if (!is_named) {
+    causes_.insert(Routines::Cause{});
+  }
   last_ = std::max(last_, changed);
+  last_change_ = std::max(last_change_, changed);
   calm_from_ = std::max(calm_from_, after_timer(changed, timer));
+}
+
+void Disturbances::add_cause(const ComponentDecision& decision) {
+  using enum DecisionType;
+  std::string what(to_string(decision.type));
+  if (decision.type == kScaled) {
+    const ComponentModel* const own = model_.find(decision.component);
+    std::int64_t& size =
+        sizes_.try_emplace(decision.component, own == nullptr ? 0 : own->instances).first->second;
+    what += std::exchange(size, decision.value) < decision.value ? " up" : " down";
+  }
+  const bool is_of_pod = std::ranges::count(
+                             std::initializer_list<DecisionType>{
+                                 kScaled, kStarted, kStopped, kReturned, kRolledOut, kRolled},
+                             decision.type) > 0;
+  causes_.insert(is_of_pod ? Routines::Cause{decision.component, what} : Routines::Cause{});
 }
 
 void Disturbances::look_at(const ComponentDecision& decision, Time date) {
@@ -92,6 +123,8 @@ void Disturbances::look_at(const ComponentDecision& decision, Time date) {
     return;  // these belong to single requests
   }
   last_ = std::max(last_, date);
+  last_change_ = std::max(last_change_, date);
+  add_cause(decision);
   if (is_one_of({kScaled, kStarted, kRestarted, kReplaced, kOutOfMemory, kBackedOff})) {
     hits_[decision.component] = std::max(hits_[decision.component], date);
     const Duration back_off = decision.type == kBackedOff ? Duration{decision.value * 1ms} : 0s;
@@ -110,28 +143,34 @@ void Disturbances::look() {
   look_at_timeline();
   for (; next_step_ <= world_.date(); next_step_ = loads_.next_step_after(next_step_)) {
     last_ = std::max(last_, next_step_);
+    causes_.insert(Routines::Cause{});
   }
-  std::int64_t left_out = 0;
+  bool has_lost_some = false;
   for (const auto& region : world_.regions()) {
-    left_out += region->decisions().left_out();
-    for (const ComponentDecision& decision : region->decisions().decisions()) {
-      if (const Time last = std::max(decision.time, decision.last_time); last >= looked_until_) {
-        look_at(decision, world_.calendar().date_of(last));
-      }
+    const DecisionLog::Entries news = region->decisions().take_news();
+    has_lost_some = has_lost_some || news.left_out > 0;
+    for (const ComponentDecision& decision : news.decisions) {
+      look_at(decision, world_.calendar().date_of(std::max(decision.time, decision.last_time)));
     }
   }
-  // A full log no longer says what was decided.
-  if (std::exchange(left_out_, left_out) < left_out) {
+  if (has_lost_some) {  // anything may have been decided
+    causes_.insert(Routines::Cause{});
     for (const auto& component : components_) {
-      look_at({.type = DecisionType::kScaled, .component = component->name()}, world_.date());
+      look_at({.type = DecisionType::kRestarted, .component = component->name()}, world_.date());
     }
   }
-  looked_until_ = world_.horizon();
 }
 
 std::optional<Time> Disturbances::last_hit(const std::string& component) const {
   const auto hit = hits_.find(component);
   return hit == hits_.end() ? std::nullopt : std::optional(hit->second);
+}
+
+bool Disturbances::is_changing(Time date) const {
+  return std::max(last_, calm_from_) > date ||
+         std::ranges::any_of(timeline_.events(), [](const TimelineEvent& event) {
+           return event.outcome.state == EventState::kUnderWay;
+         });
 }
 
 bool Disturbances::is_active(const TimelineEvent& fault) const {
@@ -148,13 +187,15 @@ bool Disturbances::is_active(const TimelineEvent& fault) const {
 void Disturbances::limit_jump(JumpLimit& limit, const std::set<std::string>& advancing) const {
   limit.end_at(timeline_.due());
   if (limit.now() < calm_from_) {
-    limit.refuse("the system may still react to a change");
+    limit.refuse("the system may still react to a change", kInShortRun);
   }
   if (limit.now() <= last_move_) {
-    limit.refuse("a later move copies the data that is written until then");
+    limit.refuse("a later move copies the data that is written until then",
+                 "move that entry of the timeline to the start");
   }
   if (limit.now() <= last_loss_) {
-    limit.refuse("a later event loses the data that is written until then");
+    limit.refuse("a later event loses the data that is written until then",
+                 "move that entry of the timeline to the start");
   }
   const auto has_state = [this](const std::string& name) {
     const ComponentModel* const own = model_.find(name);
@@ -167,21 +208,22 @@ void Disturbances::limit_jump(JumpLimit& limit, const std::set<std::string>& adv
                           advancing.contains(*event.components.begin()) &&
                           changing.insert(*event.components.begin()).second;
     if ((is_under_way && !advances) || event.outcome.state == EventState::kWaiting) {
-      limit.refuse(event.text + " is under way");
+      limit.refuse(event.text + " is under way", kInShortRun);
     }
     if (!event.is_fault() || !is_active(event)) {
       continue;
     }
     if (event.verb.harm == Harm::kOther && !event.verb.is_moment) {
-      limit.refuse("the effect of " + event.text + " may grow with time");
+      limit.refuse("the effect of " + event.text + " may grow with time", kInShortRun);
     }
     if (timeline_.due() != kTimeMax && event.verb.harm != Harm::kSlows &&
         (event.components.empty() || std::ranges::any_of(event.components, has_state))) {
-      limit.refuse("the work of a recovery piles up during " + event.text);
+      limit.refuse("the work of a recovery piles up during " + event.text, kInShortRun);
     }
     for (const std::string& component : event.components) {
       if (const Duration probes = avoidance_of(component); probes > 0s) {
-        limit.need_period(probes, "callers try the failed servers of " + component + " again");
+        limit.need_period(
+            probes, "callers try the failed servers of " + component + " again", kInShortRun);
       }
     }
   }
@@ -196,8 +238,10 @@ void Disturbances::limit_harmed_jump(JumpLimit& limit) const {
       longest = own < model_.plan().keys.run.duration ? std::max(longest, own) : longest;
     }
   }
-  if (has_had_fault_ && limit.now() < after_timer(timeline_changed_at_, longest)) {
-    limit.refuse("users still suffer from a fault");
+  if (limit.now() < after_timer(last_change_, longest)) {
+    limit.refuse(
+        has_had_fault_ ? "users still suffer from a fault" : "users still suffer from a change",
+        kInShortRun);
   }
 }
 

@@ -10,6 +10,7 @@
 
 #include "sim/component/component.h"
 #include "sim/model/system_model.h"
+#include "sim/run/calendar/routines.h"
 #include "sim/run/calendar/user_loads.h"
 #include "sim/timeline/timeline.h"
 
@@ -40,6 +41,15 @@ class Disturbances {
 
   [[nodiscard]] bool has_had_fault() const { return has_had_fault_; }
 
+  /// True after any event of the timeline, and after any decision.
+  [[nodiscard]] bool has_had_change() const { return last_change_ >= Time{0}; }
+
+  /// True if an event is under way, or a timer that a disturbance has started outlasts this date.
+  [[nodiscard]] bool is_changing(Time date) const;
+
+  /// Those of the disturbances since the last call.
+  [[nodiscard]] std::set<Routines::Cause> take_causes() { return std::exchange(causes_, {}); }
+
   /// The last time at which a component may have lost data, or has got new instances.
   [[nodiscard]] std::optional<Time> last_hit(const std::string& component) const;
 
@@ -47,12 +57,13 @@ class Disturbances {
   /// changes of the components in `advancing` go on in a jump.
   void limit_jump(JumpLimit& limit, const std::set<std::string>& advancing) const;
 
-  /// Users who still suffer from a fault may wait for a timer that no key states.
+  /// Users who still suffer from a disturbance may wait for a timer that no key states.
   void limit_harmed_jump(JumpLimit& limit) const;
 
  private:
   void look_at_timeline();
   void look_at(const ComponentDecision& decision, Time date);
+  void add_cause(const ComponentDecision& decision);
   [[nodiscard]] bool is_active(const TimelineEvent& fault) const;
   [[nodiscard]] Duration longest_delay_of(const std::string& component) const;
   [[nodiscard]] Duration avoidance_of(const std::string& component) const;
@@ -67,10 +78,11 @@ class Disturbances {
   Time last_loss_;
   Time timeline_changed_at_ = Time::min();
   Time next_step_;
-  Time looked_until_{0};  // an instant
-  std::int64_t left_out_ = 0;
   Time last_{0};
+  Time last_change_ = Time::min();
   Time calm_from_{0};
+  std::set<Routines::Cause> causes_;
+  std::map<std::string, std::int64_t> sizes_;  // that the controllers have chosen last
   bool has_had_fault_ = false;
   std::map<std::string, Time> hits_;
   std::map<std::pair<DecisionType, std::string>, Time> earlier_;  // decisions, by their instances

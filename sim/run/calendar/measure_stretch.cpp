@@ -152,17 +152,19 @@ void MeasureStretch::limit_jump(JumpLimit& limit) const {
   const std::string text = to_text(measure_);
   if (is_harm_of_faults(measure_)) {
     if (levels_.front() != levels_.back()) {
-      limit.refuse(text + " grows");
+      limit.refuse(text + " grows", "test that in a short run of its own");
     }
     return;
   }
   const bool is_count = pooling_ == Pooling::kLatest && rule_ == LevelRule::kFinal;
   const bool is_extreme = is_state() && measure_.info.source == MeasureSource::kRequests;
   if (is_count || is_extreme || (counts_each_request_ && !is_state())) {
-    limit.refuse("each request can change " + text);
+    limit.refuse("each request can change " + text,
+                 "check that objective in a shorter run, or give it a window");
   } else if (is_state() && !is_far_from_limit(to_seconds(limit.until() - limit.now()) /
                                               to_seconds(limit.stretch()))) {
-    limit.refuse(text + " grows, or comes close to its limit");
+    limit.refuse(text + " grows, or comes close to its limit",
+                 "check that objective in a shorter run, or give it a window");
   }
 }
 

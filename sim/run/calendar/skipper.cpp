@@ -4,10 +4,14 @@
 #include <numeric>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "sim/base/numbers.h"
 #include "sim/run/calendar/dated_result.h"
 #include "sim/run/calendar/measure_stretch.h"
 #include "sim/run/calendar/times.h"
 #include "sim/run/collect.h"
+#include "sim/run/lumps/lump_harm.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {
@@ -56,6 +60,8 @@ Skipper::Skipper(Run run, Time measured_from)
       slow_states_(run_.plan, run_.world, run_.components, disturbances_, loads_),
       requests_(run_.components),
       stocks_(run_.components),
+      lumps_(model_),
+      routines_(model_, run_.components),
       stretch_watch_(run_.plan, run_.world, run_.components, LoadWatch::Peaks::kLeft),
       measured_from_(measured_from),
       due_(run_.world.date()),
@@ -75,6 +81,9 @@ void Skipper::restart(Time now) {
   measured_from_ = now;
   stretch_.reset();
   work_ = {};
+  lumps_.restart();
+  set_rest(false);
+  routines_.restart();
   due_ = run_.world.date();
 }
 
@@ -90,6 +99,10 @@ void Skipper::look(Time until, Time end) {
     lengths_ = good_lengths_;
     stretch_.reset();
   }
+  routines_.note(disturbances_.take_causes());
+  if (rests(until)) {
+    return;
+  }
   if (stretch_) {
     read_stretch(false);
     if (stretch_->parts < kStretchParts) {
@@ -100,18 +113,60 @@ void Skipper::look(Time until, Time end) {
   plan_stretch(until, end);
 }
 
-/// Notes why the time from now on is simulated. With `rests`, the next attempt is only after a part
-/// of the time that the refusals have lasted so far.
-void Skipper::wait(const std::string& reason, bool rests) {
+/// Lets the users rest while a routine change is under way, see routines.h.
+bool Skipper::rests(Time until) {
+  constexpr Duration kStep = 1s;
+  const Time now = run_.world.date();
+  bool is_due = !stretch_ && routines_.are_proven(now, until, busiest_) &&
+                std::min(run_.timeline.due(), loads_.next_step_after(now)) > now + 2 * kStep;
+  if (is_due) {
+    JumpLimit limit(now, 0s, until);
+    for (const auto& component : run_.components) {
+      component->limit_jump(limit);
+    }
+    is_due = limit.refusal().empty() && limit.until() > now + 2 * kStep &&
+             (disturbances_.is_changing(now + warm_up_ + lengths_.least) ||
+              run_.controllers.awaits_instances());
+  }
+  set_rest(is_due);
+  if (is_due) {
+    routines_.owe(loads_.mean(now, now + kStep) * to_seconds(kStep));
+    due_ = now + kStep;
+  }
+  return is_due;
+}
+
+void Skipper::set_rest(bool begins) {
+  if (begins == routines_.users_rest()) {
+    return;
+  }
+  routines_.let_users_rest(begins);
+  if (!begins) {  // the queues have to fill again
+    disturbed_at_ = waits_since_ = std::max(disturbed_at_, run_.world.date());
+    run_.controllers.forget_readings();
+  }
+}
+
+Controllers::MeanLoad Skipper::resting_load() const {
+  if (!routines_.users_rest()) {
+    return {};
+  }
+  return [this](Time since, Time until) { return loads_.mean(since, until); };
+}
+
+/// Notes why the time from now on is simulated. With `backs_off`, the next attempt is only after a
+/// part of the time that the refusals have lasted so far.
+void Skipper::wait(const Refusal& refusal, bool backs_off) {
   constexpr std::int64_t kPart = 8;
   const Time now = run_.world.date();
-  refusals_[std::exchange(reason_, reason)] += now - std::exchange(reason_since_, now);
-  due_ = now + (rests ? std::max((now - waits_since_) / kPart, kStretchMin) : 0s);
+  refusals_[std::exchange(reason_, refusal)] += now - std::exchange(reason_since_, now);
+  due_ = now + (backs_off ? std::max((now - waits_since_) / kPart, kStretchMin) : 0s);
 }
 
 void Skipper::note_needs(const JumpLimit& limit) {
   constexpr double kMargin = 1.2;  // the next stretch may need a little more by chance
   lengths_.period = limit.period();
+  lengths_.shortage = limit.shortage();
   lengths_.least =
       limit.needed() > limit.period() ? times(limit.needed(), kMargin) : limit.period();
 }
@@ -125,6 +180,23 @@ Duration Skipper::length_for(Duration room) const {
   return period > 0s ? (length + period - Duration{1}) / period * period : length;
 }
 
+/// Either the stretches have to be unusually long, or the system changes too often.
+Refusal Skipper::lack_of_room(Duration room) const {
+  constexpr double kBusy = 0.8;
+  constexpr Duration kUsualStretch = 10s;
+  if (lengths_.least > std::max(room / (1 + kJumpMin), kUsualStretch) &&
+      !lengths_.shortage.reason.empty()) {
+    return lengths_.shortage;
+  }
+  if (busiest_ > kBusy) {
+    return {fmt::format("the system is {:.0f}% busy, so each small change of the load matters",
+                        100 * busiest_),
+            "add capacity, or test the peak in a short run"};
+  }
+  return {"the load, the timeline or an autoscaler changes the system too often",
+          "test the busiest time in a short run"};
+}
+
 /// The conditions that need no measurements.
 void Skipper::limit_in_advance(Time end, JumpLimit& limit) {
   for (const auto& component : run_.components) {
@@ -132,9 +204,17 @@ void Skipper::limit_in_advance(Time end, JumpLimit& limit) {
   }
   for (const ComponentModel& component : model_.components()) {
     if (!component.unknown_policies.empty()) {
-      limit.refuse("the algorithm of " + component.unknown_policies.front() +
-                   " may change with time");
+      limit.refuse(
+          "the algorithm of " + component.unknown_policies.front() + " may change with time",
+          "use a built-in one for long runs");
     }
+    if (!component.undecided_keys.empty()) {
+      limit.refuse("nothing bounds the rare effects of " + component.undecided_keys.front(),
+                   "leave that key out of long runs");
+    }
+  }
+  if (const std::optional<DecidingLump>& lump = run_.policy.shows) {
+    limit.need(lump->stretch, lump->clause, "make that rarer or less harmful");
   }
   run_.controllers.limit_jump(limit);
   disturbances_.limit_jump(limit, stocks_.advancing_changes(run_.world.horizon()));
@@ -150,6 +230,7 @@ void Skipper::plan_stretch(Time until, Time end) {
       std::max({due_, add_saturating(disturbed_at_, warm_up_), disturbances_.calm_from() - length});
   if (due_ > now) {
     due_ = std::min(due_, std::max(edge, now) + Duration{1});
+    due_ = routines_.may_become_proven() ? std::min(due_, now + kStretchMin) : due_;
     return;
   }
   JumpLimit limit(now + length, length, edge);
@@ -159,10 +240,10 @@ void Skipper::plan_stretch(Time until, Time end) {
     note_needs(limit);
   }
   if (!limit.refusal().empty()) {
-    wait(limit.refusal(), !is_short);
+    wait(limit.whole_refusal(), !is_short);
     due_ = is_short ? now + kStretchMin / 10 : due_;
   } else if (limit.until() - now < (1 + kJumpMin) * length) {
-    wait(reason_.empty() ? "no quiet time is long enough" : std::string(reason_), true);
+    wait(reason_.reason.empty() ? lack_of_room(limit.until() - now) : Refusal(reason_), true);
   } else {
     stretch_ =
         Stretch{.since = now, .length = length, .events = run_.world.events(), .counts = counts()};
@@ -204,10 +285,12 @@ double Skipper::limit_by_stretch(const Stretch& stretch,
   stocks_.end(run_.world.horizon());
   const double busiest = stretch_watch_.limit_jump(limit);
   requests_.limit_jump(limit);
-  if (!disturbances_.has_had_fault()) {
-    requests_.take_as_usual();
-  } else if (requests_.is_harmed()) {
+  if (disturbances_.has_had_change() && requests_.is_harmed()) {
     disturbances_.limit_harmed_jump(limit);
+  }
+  if (!disturbances_.has_had_fault() &&
+      (!disturbances_.has_had_change() || limit.refusal().empty())) {
+    requests_.take_as_usual();
   }
   run_.measurement.limit_jump(limit);
   stocks_.limit_jump(last_edge_of_windows(run_.plan), limit);
@@ -216,7 +299,7 @@ double Skipper::limit_by_stretch(const Stretch& stretch,
   loads_.limit_jump(load_change_max(busiest), limit);
   const Duration warm_up = std::max(times(requests_.slowest(), kWarmUpInSlowest), kWarmUpMin);
   if (stretch.since - disturbed_at_ < warm_up) {
-    limit.refuse("the system is still settling");
+    limit.refuse("the system is still settling after a change", "test that change in a short run");
   }
   // The slow requests of an overload say nothing about the system after the next change.
   warm_up_ = is_full(busiest) ? warm_up_ : times(warm_up, 1.5);
@@ -230,7 +313,7 @@ bool Skipper::is_worth_jumping(const Stretch& stretch, Time end) const {
                        to_seconds(stretch.length) * loads_.mean(now, end) /
                        loads_.mean(stretch.since, now);
   return !run_.world.calendar().jumps().empty() ||
-         events + later > static_cast<double>(run_.exact_events_max);
+         events + later > static_cast<double>(run_.policy.exact_events_max);
 }
 
 /// Retries cannot keep a system full if it has room for all of their attempts.
@@ -270,10 +353,10 @@ void Skipper::end_stretch(Time until, Time end) {
   const SkippedWork::Counts now = counts();
   JumpLimit limit(run_.world.date(), stretch.length, until);
   limit_in_advance(end, limit);
-  const double busiest = limit_by_stretch(stretch, now, end, limit);
+  const double busiest = busiest_ = limit_by_stretch(stretch, now, end, limit);
   note_needs(limit);
   if (!limit.refusal().empty()) {
-    wait(limit.refusal(),
+    wait(limit.whole_refusal(),
          limit.needed() <= stretch.length && stretch.since - disturbed_at_ >= warm_up_);
     return;
   }
@@ -293,13 +376,16 @@ void Skipper::end_stretch(Time until, Time end) {
       std::min(to_seconds(rest) / std::max(to_seconds(longest), 1e-9), kGrowthMax);
   lengths_.wanted = std::min(times(stretch.length, 1.1 * growth), rest / (2 * kJumpMin));
   if (!is_long_enough) {
-    wait(longest < room ? "the objectives need nearly all of the requests"
-                        : "no quiet time is long enough",
+    wait(longest < room
+             ? Refusal{run_.measurement.neediest(dependence) + " needs nearly all of the requests",
+                       "give it a longer window or a wider limit"}
+             : lack_of_room(room),
          lengths_.wanted <= stretch.length && room >= stretch.length);
   } else if (!is_worth_jumping(stretch, end)) {
-    wait("", true);
+    wait({}, true);
   } else if (!is_safe_from_storms(busiest)) {
-    wait("retries may keep the system overloaded after a short pause", true);
+    wait({"retries may keep the system overloaded after a short pause", "give them a budget"},
+         true);
   } else {
     good_lengths_ = lengths_;
     jump(stretch, now, skipped);
@@ -308,7 +394,7 @@ void Skipper::end_stretch(Time until, Time end) {
 
 void Skipper::jump(const Stretch& stretch, const SkippedWork::Counts& now, Duration skipped) {
   World& world = run_.world;
-  wait("", false);
+  wait({}, false);
   Jump jump{
       .at = world.horizon(), .stretch = stretch.length, .since = world.date(), .skipped = skipped};
   const auto load = [this](Time since, Time until) { return loads_.mean(since, until); };
@@ -316,7 +402,15 @@ void Skipper::jump(const Stretch& stretch, const SkippedWork::Counts& now, Durat
   const double seen = load(stretch.since, jump.since) *
                       loads_.luck(requests_.sent_by_open_loops(), stretch.since, jump.since);
   jump.skipped = run_.controllers.decide_skipped(jump, seen, load) - jump.since;
-  jump.load = load(jump.since, jump.until()) / seen;
+  const double expected = load(jump.since, jump.until());
+  jump.load = (expected + routines_.repay(expected, jump.skipped)) / seen;
+  routines_.jump(requests_,
+                 busiest_,
+                 static_cast<double>(world.events() - stretch.events) / to_seconds(stretch.length));
+  lumps_.skip(jump,
+              slow_states_.traffic_between(stretch.since, jump.since),
+              service_between(stretch.counts.all, now.all, stretch.length),
+              expected);
   requests_.skip(jump);
   stocks_.skip(jump);
   work_.add(jump, stretch.counts, now);
@@ -339,13 +433,16 @@ void Skipper::complete(RunResult& result) const {
   if (!calendar.jumps().empty()) {
     work_.add_to_components(counts(), result);
     put_on_calendar(calendar, result);
+    result.skipping.unseen = lumps_.unseen();
   }
-  std::map<std::string, Duration> refusals = refusals_;
+  std::map<Refusal, Duration> refusals = refusals_;
   refusals[reason_] += result.duration - reason_since_;
-  refusals.erase("");
-  if (!refusals.empty() && (run_.exact_events_max == 0 || !calendar.jumps().empty())) {
-    result.skipping.refusal =
+  refusals.erase(Refusal{});
+  if (!refusals.empty()) {
+    const Refusal& main =
         std::ranges::max_element(refusals, {}, [](const auto& one) { return one.second; })->first;
+    result.skipping.refusal = main.reason;
+    result.skipping.remedy = main.remedy.empty() ? "choose a shorter --duration" : main.remedy;
   }
 }
 

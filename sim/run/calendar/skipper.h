@@ -15,12 +15,15 @@
 #include "sim/model/system_model.h"
 #include "sim/run/calendar/disturbances.h"
 #include "sim/run/calendar/pause_trial.h"
+#include "sim/run/calendar/routines.h"
 #include "sim/run/calendar/skipped_work.h"
 #include "sim/run/calendar/slow_states.h"
 #include "sim/run/calendar/stretch_requests.h"
 #include "sim/run/calendar/stretch_stocks.h"
 #include "sim/run/calendar/user_loads.h"
 #include "sim/run/controllers.h"
+#include "sim/run/jump_policy.h"
+#include "sim/run/lumps/stretch_lumps.h"
 #include "sim/run/measurement.h"
 #include "sim/run/watch/load_watch.h"
 #include "sim/run/watch/replay_watch.h"
@@ -41,7 +44,7 @@ class Skipper {
     ReplayWatch* replay = nullptr;
     /// Says whether the system, as it is now, would recover from a pause; see pause_trial.h.
     std::function<bool()> recovers{};
-    std::uint64_t exact_events_max = 0;  ///< see JumpPolicy
+    JumpPolicy policy{};
   };
 
   /// The statistics of the run began at the instant `measured_from`.
@@ -60,6 +63,9 @@ class Skipper {
   /// Adds the skipped time to a result, except to its values, and converts its times into dates.
   void complete(RunResult& result) const;
 
+  /// While the users rest, controllers need this estimate of their load; else it is empty.
+  [[nodiscard]] Controllers::MeanLoad resting_load() const;
+
   void complete_values(RunResult& result) const { work_.add_to_values(result.values); }
 
  private:
@@ -76,6 +82,7 @@ class Skipper {
     Duration least{0};
     Duration wanted{0};  // for a single jump to the next change
     Duration period{0};
+    Refusal shortage{};  // the reason for `least`
   };
 
   void plan_stretch(Time until, Time end);
@@ -92,7 +99,10 @@ class Skipper {
   void jump(const Stretch& stretch, const SkippedWork::Counts& now, Duration skipped);
   void note_needs(const JumpLimit& limit);
   [[nodiscard]] Duration length_for(Duration room) const;
-  void wait(const std::string& reason, bool rests);
+  [[nodiscard]] Refusal lack_of_room(Duration room) const;
+  void wait(const Refusal& refusal, bool backs_off);
+  [[nodiscard]] bool rests(Time until);
+  void set_rest(bool begins);
   [[nodiscard]] SkippedWork::Counts counts() const;
 
   Run run_;
@@ -102,6 +112,8 @@ class Skipper {
   SlowStates slow_states_;
   StretchRequests requests_;
   StretchStocks stocks_;
+  StretchLumps lumps_;
+  Routines routines_;
   LoadWatch stretch_watch_;
   SkippedWork work_;
   Time measured_from_;
@@ -117,9 +129,10 @@ class Skipper {
   Time tried_system_ = Time::min();  // the last change of the timeline before the trials of a pause
   double recovers_until_ = 0;        // a utilisation
   double collapses_from_ = 1;
-  std::string reason_;  // of the last refusal
+  double busiest_ = 0;  // the utilisation in the last stretch
+  Refusal reason_;      // the last one
   Time reason_since_{0};
-  std::map<std::string, Duration> refusals_;  // the time that each reason has cost
+  std::map<Refusal, Duration> refusals_;  // the time that each reason has cost
 };
 
 }  // namespace napkin

@@ -46,6 +46,16 @@ std::string reason_of(const SlowProcess& process) {
              : process.subject + " is not in its steady state";
 }
 
+std::string remedy_of(const SlowProcess& process) {
+  using enum PhaseType;
+  const std::string in_short_run = ", and test it in a short run of its own";
+  return process.type == kTimer          ? "leave out that key" + in_short_run
+         : process.type == kRareRequest  ? "leave out " + process.subject + in_short_run
+         : process.type == kCollection   ? "leave out its gc" + in_short_run
+         : process.type == kEngineWrites ? "leave out its engine" + in_short_run
+                                         : "";
+}
+
 /// See first_traffic.
 double first_load_of(const ScenarioPlan& plan, const UserLoads& loads) {
   constexpr double kNone = 1e-6;
@@ -137,11 +147,12 @@ void SlowStates::limit_by_phase(const Phase& phase, Time end, JumpLimit& limit) 
     return;
   }
   if (process.period > 0s && !is_driven) {
-    limit.need_period(process.period, reason_of(process));
+    limit.need_period(process.period, reason_of(process), remedy_of(process));
   } else if (process.period > 0s) {
-    limit.need(times(process.period, kDrivenPeriods * slower), reason_of(process));
+    limit.need(
+        times(process.period, kDrivenPeriods * slower), reason_of(process), remedy_of(process));
   } else if (limit.now() - world_.calendar().skipped() - limit.stretch() < process.next_phase) {
-    limit.refuse(reason_of(process));
+    limit.refuse(reason_of(process), remedy_of(process));
   }
 }
 
@@ -152,11 +163,13 @@ double SlowStates::load_of(const JumpLimit& limit) const {
 
 void SlowStates::limit_jump(Time end, JumpLimit& limit) {
   if (!deciding_store_.empty()) {
-    limit.refuse("steps depend on the keys that " + deciding_store_ + " has");
+    limit.refuse("steps depend on the keys that " + deciding_store_ + " has",
+                 "write a branch with shares instead");
   }
   for (const RareWork& work : rare_work_) {
     limit.need(time_after(Time{0}, work.seconds / load_of(limit)),
-               "the longest work of " + work.component + " is rare");
+               "the longest work of " + work.component + " is rare",
+               "test that work in a short run of its own");
   }
   add_phases(declared_phases(components_, Time{0}, world_.horizon()));
   for (const Phase& phase : phases_) {
@@ -194,16 +207,17 @@ void SlowStates::limit_by_cache(std::size_t index,
   }
   const std::string name = first.common_name(plan_);
   if (ttl > 0s && (hit || !is_settled) && add_saturating(hit.value_or(Time{0}), ttl) <= end) {
-    limit.need_period(ttl, "the objects of " + name + " may expire in waves");
+    limit.need_period(
+        ttl, "the objects of " + name + " may expire in waves", "write warm: settled");
     if (world_.horizon() - limit.stretch() <
         world_.calendar().instant_of(hit.value_or(Time{0})) + ttl / 2) {
-      limit.refuse("the objects of " + name + " may expire in waves");
+      limit.refuse("the objects of " + name + " may expire in waves", "write warm: settled");
     }
   }
   const std::string reason = name + " is not in its steady state";
   const double more = std::min(kMissesNeeded / std::max(stretch.reads * stretch.miss_share, 1.0),
                                kReadsEnough / stretch.reads);
-  limit.need(times(limit.stretch(), more), reason);
+  limit.need(times(limit.stretch(), more), reason, "write warm: settled");
   const double error =
       kError * steady.miss_share + 2 * std::sqrt(steady.miss_share / stretch.reads) + harm_min_;
   const bool is_known = profile.hit_ratio || (steady.is_known() && steady.bound.is_exact());
@@ -214,7 +228,7 @@ void SlowStates::limit_by_cache(std::size_t index,
       (profile.hit_ratio || stretch.growth_share > kGrowthMax * stretch.miss_share ||
        (is_known && !hit));
   if (may_fade || may_fill) {
-    limit.refuse(reason);
+    limit.refuse(reason, "write warm: settled");
   }
 }
 
@@ -223,7 +237,8 @@ void SlowStates::limit_by_moves(const RunResult& now, Time end, JumpLimit& limit
     for (const DataMove& move : store.moves) {
       if (move.switched_at && !move.ended_at &&
           add_saturating(world_.calendar().date_of(*move.switched_at), move.keep) <= end) {
-        limit.refuse(store.name + " has still to delete the rows that it has moved");
+        limit.refuse(store.name + " has still to delete the rows that it has moved",
+                     "shorten the keep of that move");
       }
     }
   }
@@ -238,7 +253,8 @@ void SlowStates::limit_by_caches(const RunResult& before,
     const auto part = static_cast<std::size_t>(cache.part - plan_.parts.data());
     if (cache.profile->write_back_seconds > 0) {
       limit.need_period(time_after(Time{0}, cache.profile->write_back_seconds),
-                        cache.common_name(plan_) + " writes back only now and then");
+                        cache.common_name(plan_) + " writes back only now and then",
+                        "shorten its write_back");
     }
     if (const auto* const fill =
             find_in(after.components[part].caches, cache.name(), &CacheFill::name)) {

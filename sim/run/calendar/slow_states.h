@@ -32,6 +32,11 @@ class SlowStates {
   /// The old shards of a move delete their rows after a time. `now` has the present counts.
   void limit_by_moves(const RunResult& now, Time end, JumpLimit& limit) const;
 
+  /// The steady state at the mean load between two dates. It lives as long as this object.
+  [[nodiscard]] const Traffic& traffic_between(Time since, Time until) {
+    return traffic_at(loads_.mean(since, until) / first_load_);
+  }
+
  private:
   struct Phase {
     SlowProcess process;

@@ -8,6 +8,22 @@
 
 namespace napkin {
 
+namespace {
+
+/// If no request has failed before, a single failure counts: a jump would make thousands of it.
+bool is_worse(const Evidence& now, const Fraction& usually_failed, Duration slow) {
+  constexpr double kSlowShare = 0.01;
+  constexpr double kChance = 4;
+  const auto delayed =
+      static_cast<double>(now.latency.count() - now.latency.count_at_or_below(slow.count()));
+  const auto all = static_cast<double>(now.finished());
+  const double expected = usually_failed.value() * all;
+  return delayed > kSlowShare * all + kChance ||
+         static_cast<double>(now.failed) > 1.5 * expected + kChance * std::sqrt(expected);
+}
+
+}  // namespace
+
 /// An operation on the devices of users gets its recorder with its first request.
 void StretchRequests::add_new_recorders() {
   for (const auto& component : components_) {
@@ -79,37 +95,40 @@ void StretchRequests::limit_jump(JumpLimit& limit) const {
   limit.need(Law::to_duration(times * static_cast<double>(limit.stretch().count())),
              "there are too few requests");
   limit.need(kTimesSlowest * std::min(slowest(), kNever / kTimesSlowest),
-             "the slowest requests take too long");
+             "the slowest requests take too long",
+             "shorten the longest wait or timeout");
   for (const Operation& one : operations_) {
     const auto failed = static_cast<double>(one.stretch.failed);
     const double difference = std::abs(2 * static_cast<double>(one.failed_in_half) - failed);
     if (difference > std::max(kDeviations * std::sqrt(failed), failed / 4)) {
       limit.need(2 * limit.stretch(),
-                 "the failures of " + one.recorder->name() + " come in bursts");
+                 "the failures of " + one.recorder->name() + " come in bursts",
+                 "remove their cause, which a short run names");
     }
   }
 }
 
 void StretchRequests::take_as_usual() {
+  constexpr double kKept = 0.75;  // of the earlier stretches, whose load was another one
   for (Operation& one : operations_) {
-    one.usually_failed = Fraction{static_cast<double>(one.stretch.failed),
-                                  static_cast<double>(one.stretch.finished())}
-                             .value();
+    one.usually_failed = {
+        kKept * one.usually_failed.amount + static_cast<double>(one.stretch.failed),
+        kKept * one.usually_failed.size + static_cast<double>(one.stretch.finished())};
     one.usually_slow = Duration{one.stretch.latency.value_at_quantile(0.99)};
   }
 }
 
 bool StretchRequests::is_harmed() const {
-  constexpr double kSlowShare = 0.01;
-  constexpr double kChance = 4;
   return std::ranges::any_of(operations_, [](const Operation& one) {
-    const Histogram& latency = one.stretch.latency;
-    const Duration slow = std::max<Duration>(kNoticedDelay, 3 * one.usually_slow);
-    const auto delayed =
-        static_cast<double>(latency.count() - latency.count_at_or_below(slow.count()));
-    const auto all = static_cast<double>(one.stretch.finished());
-    return delayed > kSlowShare * all + kChance ||
-           static_cast<double>(one.stretch.failed) > 2 * one.usually_failed * all + kChance;
+    return is_worse(
+        one.stretch, one.usually_failed, std::max<Duration>(kNoticedDelay, 3 * one.usually_slow));
+  });
+}
+
+bool StretchRequests::is_usual(const StretchRequests& other) const {
+  return std::ranges::all_of(other.operations_, [this](const Operation& one) {
+    const Operation* const own = find_in(operations_, one.recorder, &Operation::recorder);
+    return own != nullptr && !is_worse(one.stretch, own->usually_failed, own->usually_slow / 2 * 3);
   });
 }
 

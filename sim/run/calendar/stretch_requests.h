@@ -30,11 +30,14 @@ class StretchRequests {
   /// A stretch needs enough requests, time for the slowest ones, and equal failures in its halves.
   void limit_jump(JumpLimit& limit) const;
 
-  /// Remembers this stretch as one without any fault.
+  /// Adds this stretch to those that show the usual service.
   void take_as_usual();
 
-  /// True if clearly more requests fail or are slow than usual.
+  /// True if more requests fail than chance explains, or if clearly more are slow than usual.
   [[nodiscard]] bool is_harmed() const;
+
+  /// True if the requests of the other time had the usual service, also in their slowest percent.
+  [[nodiscard]] bool is_usual(const StretchRequests& other) const;
 
   /// Gives each recorder its estimate.
   void skip(const Jump& jump);
@@ -47,8 +50,8 @@ class StretchRequests {
     Evidence first{};
     std::int64_t failed_in_half = 0;
     Evidence stretch{};
-    double usually_failed = 0;  // a share
-    Duration usually_slow{0};   // the 99th percentile
+    Fraction usually_failed{};
+    Duration usually_slow{0};  // the 99th percentile
   };
 
   void add_new_recorders();

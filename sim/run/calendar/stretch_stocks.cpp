@@ -69,7 +69,8 @@ void StretchStocks::limit_jump(Time exact_until, JumpLimit& limit) const {
   for (std::size_t component = 0; component < components_.size(); ++component) {
     const std::string& owner = components_[component]->name();
     if (first_[component].size() != last_[component].size()) {
-      limit.refuse("the instances of " + owner + " have changed");
+      limit.refuse("the instances of " + owner + " have changed",
+                   "test that in a short run of its own");
       continue;
     }
     const std::vector<double> uses = uses_of(component);
@@ -78,7 +79,8 @@ void StretchStocks::limit_jump(Time exact_until, JumpLimit& limit) const {
       const double rate = kUseMost * uses[index] / to_seconds(limit.stretch());
       const double net = rate - (stock.refills_at_once ? 0 : stock.refill);
       if (stock.is_rest_of_change && rate <= 0) {
-        limit.refuse("the change of " + owner + " makes no progress");
+        limit.refuse("the change of " + owner + " makes no progress",
+                     "test that in a short run of its own");
       }
       if (rate == 0 || (rate > 0 && net <= 0 && stock.left > 0)) {
         continue;
@@ -87,7 +89,7 @@ void StretchStocks::limit_jump(Time exact_until, JumpLimit& limit) const {
       const Time end = time_after(limit.now(), net > 0 ? kShareSpent * left / net : 0);
       limit.end_at(end);
       if (end < limit.now() + limit.stretch() || (end < exact_until && rate > stock.refill)) {
-        limit.refuse(owner + " is running out of " + stock.name);
+        limit.refuse(owner + " is running out of " + stock.name, "give it more of that");
       }
     }
   }

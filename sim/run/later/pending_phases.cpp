@@ -10,6 +10,7 @@
 #include "sim/model/system_model.h"
 #include "sim/run/cache_states.h"
 #include "sim/run/intentions.h"
+#include "sim/run/lumps/lump_harm.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {
@@ -111,7 +112,14 @@ void bound_harm(const ScenarioPlan& plan, const Profile::Source& source, SlowPro
   process.is_likely_harmless = process.is_likely_harmless || kAftermath * share < 0.01;
 }
 
-/// A source of regular requests is a cycle. Random ones need several gaps to show their share.
+/// Users who begin together and think for about the same time stay together.
+bool comes_in_waves(const Profile::Source& source) {
+  constexpr double kSpreadMax = 0.5;
+  return source.think_ns > 0 && std::sqrt(source.gaps.variance()) < kSpreadMax * source.think_ns;
+}
+
+/// A source of regular requests is a cycle, as are the waves of users who think. Random ones need
+/// several gaps to show their share.
 void add_rare_requests(const ScenarioPlan& plan, SlowProcesses& all) {
   constexpr double kRandomGaps = 10;
   constexpr double kRequestsEnough = 5;
@@ -132,13 +140,28 @@ void add_rare_requests(const ScenarioPlan& plan, SlowProcesses& all) {
         process.is_likely_harmless = process.period < all.now();
         process.next_phase = process.is_likely_harmless ? 2 * process.period : process.period;
         bound_harm(plan, source, process);
+      } else if (comes_in_waves(source)) {
+        process.period = process.next_phase;
       }
       all.add(std::move(process));
     }
   }
 }
 
-/// A timer is pending until it has acted twice. The time to live of a cache has its own arithmetic.
+/// A timer is pending until it has acted twice.
+void add_timer(const ComponentModel& component, const Fact<Duration>& timer, SlowProcesses& all) {
+  const Time second = add_saturating(timer.value, timer.value);
+  if (second > all.now()) {
+    all.add({.type = PhaseType::kTimer,
+             .subject = component.name(),
+             .next_phase = timer.value < all.now() ? second : timer.value,
+             .period = timer.value,
+             .is_likely_harmless = true,
+             .detail = timer.key});
+  }
+}
+
+/// The timers on the event clock. The time to live of a cache has its own arithmetic.
 /// As with its periods, real systems run with the lifetimes of a product.
 void add_timers(const SystemModel& model, bool has_defaults, SlowProcesses& all) {
   for (const ComponentModel& component : model.components()) {
@@ -153,15 +176,17 @@ void add_timers(const SystemModel& model, bool has_defaults, SlowProcesses& all)
       }
     }
     for (const Fact<Duration>& timer : timers) {
-      const Time second = add_saturating(timer.value, timer.value);
-      if (second > all.now() && (has_defaults || timer.is_written)) {
-        all.add({.type = PhaseType::kTimer,
-                 .subject = component.name(),
-                 .next_phase = timer.value < all.now() ? second : timer.value,
-                 .period = timer.value,
-                 .is_likely_harmless = true,
-                 .detail = timer.key});
+      if (has_defaults || timer.is_written) {
+        add_timer(component, timer, all);
       }
+    }
+  }
+}
+
+void add_dated_timers(const SystemModel& model, SlowProcesses& all) {
+  for (const ComponentModel& component : model.components()) {
+    for (const Fact<Duration>& timer : component.dated_periods) {
+      add_timer(component, timer, all);
     }
   }
 }
@@ -232,6 +257,22 @@ void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcess
       }
     }
   }
+}
+
+/// True for a leak whose replicas a repeating roll restarts before their memory is full.
+bool is_emptied_in_time(const ScenarioPlan& plan,
+                        const RunResult& result,
+                        const SlowProcess& process) {
+  constexpr double kShareMax = 0.8;  // the next time between two rolls may have more requests
+  const auto empties = [&](const TimelineEvent& event) {
+    if (!event.happened || !event.components.contains(process.subject)) {
+      return false;
+    }
+    const TimelineEntry& entry = plan.keys.timeline.at(event.entry);
+    return entry.verb->leaves_no_change() && entry.when.every && !entry.when.until &&
+           to_seconds(*entry.when.every) < kShareMax * to_seconds(process.period);
+  };
+  return process.type == PhaseType::kMemoryFills && std::ranges::any_of(result.timeline, empties);
 }
 
 /// False if the run may have drawn on a stock faster than the system will later, so that the end of
@@ -309,19 +350,22 @@ std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResul
     const auto is_its_quota = [&declared](const ResourceForecast& one) {
       return declared.type == PhaseType::kAllowanceEnds && one.part->name == declared.subject;
     };
-    if (std::ranges::none_of(quotas, is_its_quota)) {
+    if (std::ranges::none_of(quotas, is_its_quota) && !is_emptied_in_time(plan, result, declared)) {
       all.add(declared);
     }
   }
   add_credits(result, all);
+  const SystemModel model(plan);
   // These processes stand still in a jump.
   const Duration skipped = result.skipping.skipped;
   SlowProcesses unmoved(std::max(result.warm_up - skipped, Duration{0}), result.simulated());
   add_long_waits(plan, result, unmoved);
   add_rare_requests(plan, unmoved);
-  add_timers(SystemModel(plan), true, unmoved);
+  add_timers(model, true, unmoved);
   add_cache_phases(plan, result, unmoved);
   add_on_calendar(unmoved, skipped, all);
+  add_dated_timers(model, all);
+  add_pending_lumps(plan, result, all);
   add_slow_requests(result, all);
   add_backlogs(plan, result, all);
   add_script_phases(plan, result, all);

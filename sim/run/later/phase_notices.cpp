@@ -69,8 +69,9 @@ constexpr PhaseWords kPhaseWords[] = {
      "a counter or timer in the script of {subject} may reach {detail} after {time}"},
     {PhaseType::kDayPeak, "the load of the day {detail} after {time}"},
     {PhaseType::kOverload, "the steady state has too little capacity ({detail})"},
+    {PhaseType::kLump, "{detail}"},
 };
-static_assert(std::size(kPhaseWords) == static_cast<std::size_t>(PhaseType::kOverload) + 1);
+static_assert(std::size(kPhaseWords) == static_cast<std::size_t>(PhaseType::kLump) + 1);
 static_assert(std::ranges::is_sorted(kPhaseWords, {}, &PhaseWords::type));
 
 const PhaseWords& words_of(const SlowProcess& process) {

@@ -12,6 +12,8 @@ namespace napkin {
 
 namespace {
 
+constexpr const char* kMoreRoom = "add capacity there, or test the busiest time in a short run";
+
 /// The work of one resource in a stretch.
 struct StretchUse {
   std::string name;
@@ -46,18 +48,19 @@ double limit_by_use(const std::vector<StretchUse>& group, JumpLimit& limit) {
   const double mean = use.value();
   const std::string reason = busiest.name + " is nearly full";
   if (is_full(mean)) {
-    limit.refuse(reason);
+    limit.refuse(reason, kMoreRoom);
     return mean;
   }
   const auto stretch_ns = static_cast<double>(limit.stretch().count());
   const double noise = served > 0 ? std::sqrt(2 / served) : 0;
   if (is_full(busiest.use) || is_full(mean * (1 + 2 * noise))) {
-    limit.need(2 * limit.stretch(), reason);
+    limit.need(2 * limit.stretch(), reason, kMoreRoom);
   }
   if (served > 0) {
     const double queue = mean / (1 - mean);
     limit.need(Law::to_duration(stretch_ns * kServedAtHalfLoad * queue * queue / served),
-               "the queue of " + busiest.name + " changes slowly");
+               "the queue of " + busiest.name + " changes slowly",
+               kMoreRoom);
   }
   return mean;
 }
@@ -101,7 +104,7 @@ double LoadWatch::limit_jump(JumpLimit& limit) const {
     const bool is_stuck = early.min.waiting > 0 && whole.served() + whole.turned_away() == 0;
     if (late.min.waiting > early.max.waiting + kJitter ||
         early.min.waiting > late.max.waiting + kJitter || is_stuck) {
-      limit.refuse("the backlog of " + name + " is not steady");
+      limit.refuse("the backlog of " + name + " is not steady", kMoreRoom);
     }
     if (line.servers > 0 && whole.taken_ns() > 0 && !(line.state && line.state->has_stock)) {
       groups[{line.component == nullptr ? line.address : line.component->name(), line.resource}]

@@ -52,13 +52,17 @@ void LifeKeys::add_to(Profile& profile) const {
   using Use = Profile::Use;
   if (memory && memory->per_request > 0) {
     const auto fitting = static_cast<double>(memory->requests_max());
-    profile.limits.push_back(
-        {.name = "memory", .size = fitting, .use = Use::kRequest, .key = "memory.limit"});
+    profile.limits.push_back({.name = "memory",
+                              .size = fitting,
+                              .use = Use::kRequest,
+                              .key = "memory.limit",
+                              .kills = true});
   }
   if (gc) {
     const double pause =
         gc->pause.mean() * static_cast<double>(gc->per_request) / static_cast<double>(gc->every);
-    profile.limits.push_back({.name = "gc", .use = Use::kPause, .each = pause, .key = "gc.every"});
+    profile.limits.push_back(
+        {.name = "gc", .use = Use::kPause, .each = pause, .key = "gc.every", .pauses = gc->pause});
   }
   if (on_demand) {
     profile.starts_on_demand = true;
@@ -74,7 +78,8 @@ void LifeKeys::add_to(Profile& profile) const {
 void declare(Declaration<ProbeKeys>& keys) {
   keys.about("A probe of each replica; it waits for a core as requests do, and fails in start_up");
   keys.text("call", &ProbeKeys::call)
-      .help("operation that a probe calls, with its work and its calls; default: 100us of work");
+      .help("operation that a probe calls, with its work and its calls; default: 100us of work")
+      .role(KeyRole::kProbedOperation);
   keys.duration("every", &ProbeKeys::every)
       .role(KeyRole::kCheckPeriod)
       .at_least("1ms")
@@ -102,7 +107,8 @@ void declare(Declaration<ProbeKeys>& keys) {
       .setting()
       .less("fault", "one hiccup may take a server out")
       .more("failures", "a dead server is noticed later")
-      .usual("1", "100");
+      .usual("1", "100")
+      .lumps(Lumping::kThreshold);
   keys.count("successes", &ProbeKeys::successes)
       .at_least(1)
       .at_most(1000)
@@ -110,7 +116,8 @@ void declare(Declaration<ProbeKeys>& keys) {
       .help("with readiness: good probes in a row that make a replica ready")
       .setting()
       .less("fault", "a server that flaps returns sooner")
-      .usual("1", "100");
+      .usual("1", "100")
+      .lumps(Lumping::kOfEvent);
   keys.duration("delay", &ProbeKeys::delay)
       .otherwise("0s")
       .help("time without probes after each start")
@@ -132,7 +139,8 @@ void declare(Declaration<WarmUpKeys>& keys) {
       .required()
       .help("the first speed")
       .given()
-      .more();
+      .more()
+      .lumps(Lumping::kOfEvent);
 }
 
 void declare(Declaration<RestartKeys>& keys) {
@@ -163,15 +171,21 @@ void declare(Declaration<MemoryKeys>& keys) {
       .role(KeyRole::kMemoryLimit)
       .help("most memory")
       .capacity("failures");
-  keys.bytes("base", &MemoryKeys::base).otherwise("0B").help("memory without requests").given();
+  keys.bytes("base", &MemoryKeys::base)
+      .otherwise("0B")
+      .help("memory without requests")
+      .given()
+      .lumps(Lumping::kSteady);
   keys.bytes("per_request", &MemoryKeys::per_request)
       .otherwise("0B")
       .help("memory of each request in progress, also of a waiting one")
-      .given();
+      .given()
+      .lumps(Lumping::kCrowd);
   keys.bytes("leak", &MemoryKeys::leak)
       .otherwise("0B")
       .help("memory that each request leaves behind until the next restart")
-      .given();
+      .given()
+      .lumps(Lumping::kSteady);
   keys.check([](const MemoryKeys& memory, const KeyPlaces& places) {
     if (memory.per_request == 0 && memory.leak == 0) {
       places.error("per_request",
@@ -189,14 +203,20 @@ void declare(Declaration<CollectorKeys>& keys) {
       .at_least("1B")
       .required()
       .help("memory that a request allocates")
-      .given();
+      .given()
+      .lumps(Lumping::kPause);
   keys.bytes("every", &CollectorKeys::every)
+      .lumps(Lumping::kPause)
       .at_least("1B")
       .required()
       .help("allocated memory that starts a collection, such as the young generation")
       .setting()
       .more("", "the heap takes more memory");
-  keys.law("pause", &CollectorKeys::pause).required().help("length of a pause").given();
+  keys.law("pause", &CollectorKeys::pause)
+      .required()
+      .help("length of a pause")
+      .given()
+      .lumps(Lumping::kPause);
   keys.check([](const CollectorKeys& collector, const KeyPlaces& places) {
     if (collector.per_request > collector.every) {
       places.error("every", "every is less than per_request", "make every at least per_request");
@@ -212,7 +232,8 @@ void declare(Declaration<OnDemandKeys>& keys) {
       .otherwise("1")
       .help("requests in progress at one replica; if all are full, the reply is rate_limited")
       .setting()
-      .more("busy", "requests share an instance");
+      .more("busy", "requests share an instance")
+      .lumps(Lumping::kSteady);
   keys.duration("idle", &OnDemandKeys::idle)
       .role(KeyRole::kPeriod)
       .otherwise("10min")
@@ -246,16 +267,19 @@ void declare(Declaration<LifeKeys>& keys) {
   keys.about("The life of a replica");
   keys.law("start_up", &LifeKeys::start_up)
       .help("time until a new or restarted replica accepts requests; default: 0s")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.object("warm_up", &LifeKeys::warm_up).help("a slow time after each start; default: none");
   keys.object("readiness", &LifeKeys::readiness)
       .help("a replica gets no requests before its first good probe, and while probes fail")
       .setting()
-      .to("null", "failures", "a hung instance keeps getting requests");
+      .to("null", "failures", "a hung instance keeps getting requests")
+      .role(KeyRole::kReadiness);
   keys.object("liveness", &LifeKeys::liveness)
       .help("a replica restarts when its probes fail")
       .setting()
-      .to("null", "failures", "a hung instance is not restarted");
+      .to("null", "failures", "a hung instance is not restarted")
+      .role(KeyRole::kLiveness);
   keys.object("restart", &LifeKeys::restart)
       .help("the back-off after liveness, memory or crash has ended a replica");
   keys.include(&LifeKeys::stop);
@@ -286,7 +310,8 @@ void declare(Declaration<RollKeys>& keys) {
       .to("0", "", "a deployment takes longer");
   keys.law("start_up", &RollKeys::start_up)
       .help("start-up time of the new version; default: that of the service")
-      .given();
+      .given()
+      .lumps(Lumping::kOfEvent);
   keys.include(&RollKeys::stop);
   keys.included("pre_stop")
       .help("an old replica accepts requests for this time; default: that of the service");

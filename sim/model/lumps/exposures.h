@@ -1,0 +1,89 @@
+// What follows when an instance is held up for a while: who waits, who fails, and what reacts.
+#pragma once
+
+#include <cstddef>
+#include <limits>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/model/durations.h"
+#include "sim/model/system_model.h"
+#include "sim/model/traffic.h"
+#include "sim/stats/lump.h"
+
+namespace napkin {
+
+inline constexpr double kUnlimited = std::numeric_limits<double>::infinity();
+
+/// One component in the steady state. Times are in seconds.
+struct Exposure {
+  const ComponentModel* model = nullptr;
+  double requests = 0;  ///< per second, in all instances
+  double instances = 1;
+  double cores = kUnlimited;  ///< of an instance
+  double busy = 0;
+  double remaining = 0;  ///< of a piece of work in progress, on average
+  std::set<std::size_t> callers{};  ///< the parts from which requests reach it, and itself
+  /// The next ones cover all of these parts.
+  double timeout = kUnlimited;  ///< the shortest
+  double crowd = kUnlimited;    ///< the fewest requests that an instance may have at once
+  double attempts = 1;          ///< to which retries without a budget can multiply a request
+  std::vector<std::string> spared{};  ///< see Lump
+};
+
+/// The requests that an event keeps waiting.
+struct Holdback {
+  double seconds = 0;  ///< as Lump::harm_seconds
+  double delay = 0;
+};
+
+class Exposures {
+ public:
+  /// The arguments must outlive it.
+  Exposures(const SystemModel& model, const Traffic& traffic);
+
+  [[nodiscard]] const Traffic& traffic() const { return traffic_; }
+
+  [[nodiscard]] const Durations& durations() const { return durations_; }
+
+  /// In the order of the plan's parts.
+  [[nodiscard]] const std::vector<Exposure>& all() const { return all_; }
+
+  [[nodiscard]] const Exposure& of(const ScenarioPlan::Part& part) const {
+    return all_[index_of(part)];
+  }
+
+  [[nodiscard]] std::size_t index_of(const ScenarioPlan::Part& part) const;
+
+  /// Adds the time for which breakers, restarts and retries prolong the harm. Returns nothing if it
+  /// harms so few requests that the interval of a run covers it.
+  [[nodiscard]] std::optional<Lump> lump_at(const Exposure& part,
+                                            const Holdback& held,
+                                            double per_second,
+                                            std::string clause) const;
+
+ private:
+  void add_callers();
+  void add_limits(Exposure& part) const;
+  void add_spared(Exposure& part) const;
+  [[nodiscard]] double reaction_to(const Exposure& part, double delay) const;
+
+  const Traffic& traffic_;
+  Durations durations_;
+  std::vector<Exposure> all_;
+};
+
+/// One instance stands still for this time, and then works off its backlog.
+[[nodiscard]] Holdback stall_of(const Exposure& part, double seconds);
+
+/// The time from the end of an instance until it serves again.
+[[nodiscard]] double restart_seconds(const ComponentModel& component);
+
+/// The time for which the rule of a component keeps up its effect on the watched one.
+[[nodiscard]] double seconds_of_effect(const FailureThreshold& rule,
+                                       const ComponentModel& owner,
+                                       const ComponentModel& watched);
+
+}  // namespace napkin

@@ -1,0 +1,207 @@
+"""lumps.py NAPKIN [TEST...]: skipped time hides no rare event, and a known event costs only its own time."""
+
+import json
+import unittest
+
+from scenario_case import Case
+
+# Each system is sound in any five minutes without its event. The text is the clause that names it.
+UNSOUND = {
+    "api.post repeats its steps often": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.post}
+  api:
+    kind: service
+    on:
+      post:
+        - call: db.write
+        - respond: ok
+        - branch:
+            - {share: 0.004%, steps: [{for_each: 8000, at_once: 64, steps: [{call: db.write, key: item, timeout: 10s}]}]}
+            - {share: 99.996%}
+  db: {kind: sql, cores: 2, write: {exponential: 10ms}}
+expect: [p99(post) < 150ms]
+""",
+    "api.on.quote[0].breaker opens by chance": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.quote}
+  api: {kind: service, on: {quote: [{call: partner.price, breaker: {failures: 3, open_for: 10min}}]}}
+  partner: {kind: service, on: {price: [{branch: [{share: 3%, steps: [{fail: overloaded}]}, {share: 97%}]}]}}
+expect: [error_rate(quote) < 4%]
+""",
+    "a chance crowd of requests exceeds thumbs.memory.limit": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: thumbs.resize, timeout: 9s}
+  thumbs:
+    kind: service
+    start_up: 2min
+    memory: {limit: 2000MB, base: 400MB, per_request: 100MB}
+    on: {resize: [{wait: {exponential: 250ms}}]}
+expect: [error_rate(resize) < 0.5%]
+""",
+    "api.gc pauses for long": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.view}
+  api:
+    kind: service
+    gc: {per_request: 1MB, every: 100MB, pause: {discrete: {values: [30ms, 60s], weights: [199, 1]}}}
+    on: {view: [{work: {exponential: 5ms}}]}
+expect: [error_rate(view) < 1%]
+""",
+    "a hot key of cache expires every 30min": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, key: 1, calls: cache.get, timeout: 2s}
+  cache: {kind: cache, ttl: 30min, warm: settled, lease: 40s, behind: {call: db.read, timeout: 60s}}
+  db: {kind: sql, cores: 8, read: 30s}
+expect: [error_rate(get) < 0.5%]
+""",
+}
+PAUSES, HOT_KEY = (UNSOUND[key] for key in ("api.gc pauses for long", "a hot key of cache expires every 30min"))
+ORDINARY = """
+components:
+  users: {kind: clients, arrivals: {daily: {peak: 500/s}}, key: {zipf: {n: 100k, s: 0.9}}, calls: lb.view}
+  lb: {kind: balancer, like: nginx, to: [web.view]}
+  web:
+    kind: service
+    replicas: 3
+    cores: 2
+    memory: {limit: 1GB, base: 300MB, per_request: 4MB}
+    on: {view: [{work: {p50: 4ms, p99: 20ms}}, {call: memo.get, timeout: 1s, breaker: {failures: 5}}]}
+  memo: {kind: cache, capacity: 20k, ttl: 5min, warm: settled, behind: {call: db.read}}
+  db: {kind: sql, cores: 4, read: {exponential: 3ms}}
+run: {duration: 24h}
+expect: [p99(view) < 100ms, availability(view) > 99.9%]
+"""
+WAVES = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.view}
+  devices: {kind: clients, population: 2000, think_time: 10min, calls: api.sync, timeout: 1s}
+  api: {kind: service, cores: 2, on: {view: [{work: {exponential: 5ms}}], sync: [{work: 20ms}]}}
+run: {duration: 4h}
+expect: [error_rate(view) < 0.5%]
+"""
+CHAT = """
+components:
+  phones: {kind: clients, users: 20k, arrivals: {poisson: 1k/s}, calls: sockets.push}
+  sockets: {kind: push_service, replicas: 4, users: 20k, connected: 20k, deliver: phones.deliver, start_up: 10s,
+            pre_stop: 25s}
+timeline: [{at: 1min, do: sockets.roll}]
+run: {duration: 5min}
+"""
+BACKUPS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 500/s}, key: {uniform: {low: 0, high: 1M}}, calls: db.read}
+  db: {kind: sql, cores: 4, rows: 1M, row_bytes: 1kB, backup: {every: 1d}}
+run: {duration: 84h}
+expect: [p99(read) < 50ms]
+"""
+ROLLS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 1500/s}, calls: lb.view, timeout: 2s}
+  lb: {kind: balancer, to: [web.view], learns_after: 2s}
+  web: {kind: service, replicas: 4, cores: 4, start_up: 5s, pre_stop: 5s, on: {view: [{work: {exponential: 4ms}}]}}
+timeline: [{at: 3h, every: 6h, do: web.roll}]
+run: {duration: 24h}
+expect: [p99(view) < 100ms]
+"""
+LEAK = """
+components:
+  users: {kind: clients, arrivals: {poisson: 2/s}, calls: web.view}
+  web: {kind: service, replicas: 2, memory: {limit: 1GB, base: 400MB, leak: 30kB}, on: {view: [{work: 20ms}]}}
+timeline: [{at: 1h, every: 2h, do: web.roll}]
+run: {duration: 5h}
+expect: [restarts(web) == 0]
+"""
+
+
+class Lumps(Case):
+    def result(self, status, scenario, *settings, option="--skip-quiet"):
+        return json.loads(self.napkin(status, f"run --json {option}", scenario, *settings))
+
+    def failed(self, result, operation):
+        own = next(one for one in result["operations"] if one["name"] == operation)
+        return own["requests"]["arrived"] - own["requests"]["completed"]
+
+
+class UnseenHarm(Lumps):
+    def test_a_run_simulates_a_lump_that_could_turn_its_objective(self):
+        for clause, scenario in UNSOUND.items():
+            with self.subTest(clause):
+                self.assertIn(clause, self.result(1, scenario, "run.duration=5h")["skip_refusal"])
+
+    def test_a_lump_beyond_the_effort_withholds_the_pass_and_is_named(self):
+        result = self.result(3, PAUSES, "run.duration=30d", "users.arrivals.poisson=200/s", "api.gc.every=100GB",
+                             "expect=[error_rate(view) < 0.03%]")
+        self.assertIn("api.gc pauses for long about once in", result["expectations"][0]["reason"])
+        self.assertLess(result["events"], 5e6)
+
+    def test_a_lump_within_the_margin_costs_no_time(self):  # it harms 6% of the requests
+        result = self.result(0, PAUSES, "run.duration=24h", "expect=[error_rate(view) < 15%]")
+        self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)
+
+    def test_an_ordinary_system_skips_nine_tenths_of_its_day(self):
+        result = self.result(0, ORDINARY)
+        self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)
+
+    def test_a_short_run_goes_on_to_a_lump(self):
+        for clause, scenario in UNSOUND.items():
+            with self.subTest(clause):
+                self.assertIn(clause, self.napkin(3, "check", scenario, "run.duration=90s"))
+
+    def test_an_expiry_is_pending_only_if_it_could_turn_an_objective(self):
+        self.assertEqual(self.notices(0, HOT_KEY, "run.duration=90s")["later_phase"], "doubt")
+        self.assertNotIn("later_phase", self.notices(0, HOT_KEY, "run.duration=90s", "db.read=300ms"))
+
+    def test_each_wave_of_thinking_users_counts(self):
+        exact, jumping = (self.result(1, WAVES, option=option) for option in ("--exact", "--skip-quiet"))
+        self.assertAlmostEqual(self.failed(jumping, "view") / self.failed(exact, "view"), 1, delta=0.15)
+
+
+class KnownEvents(Lumps):
+    def test_the_last_seconds_of_a_roll_stand_for_no_other_time(self):
+        exact = self.failed(self.result(0, CHAT, option="--exact"), "deliver")
+        self.assertAlmostEqual(self.failed(self.result(0, CHAT, "run.duration=5h"), "deliver") / exact, 1, delta=0.1)
+
+    def test_each_backup_is_simulated_on_its_date(self):
+        result = self.result(0, BACKUPS)
+        ends = [one["until_ns"] / 3.6e12 for one in result["skipped"]]
+        self.assertEqual([round(one, 3) for one in ends if round(one, 3) % 24 == 0], [24, 48, 72])
+        self.assertLess(result["events"], 1e6)
+
+    def test_a_harmless_roll_is_simulated_with_its_users_only_once(self):
+        once, four_times = self.result(0, ROLLS, "timeline[0].every=24h"), self.result(0, ROLLS)
+        self.assertLess(four_times["events"], 1.5 * once["events"])
+        self.assertEqual([one["outcome"] for one in four_times["timeline"]], ["done"] * 4)
+        self.assertAlmostEqual(four_times["operations"][0]["requests"]["arrived"] / (1500 * 86400), 1, delta=2e-4)
+
+    def test_a_harmful_roll_counts_each_time(self):  # the balancer learns too late that a replica has stopped
+        harmful = ("web.pre_stop=0s", "lb.next_server=false", "lb.eject_for=0s")
+        once, four_times = (self.failed(self.result(0, ROLLS, *harmful, f"timeline[0].every={every}"), "view")
+                            for every in ("24h", "6h"))
+        self.assertGreater(once, 500)
+        self.assertAlmostEqual(four_times / once, 4, delta=0.5)
+
+
+class Reasons(Lumps):
+    def test_a_refusal_names_its_objective_and_a_remedy(self):
+        text = self.napkin(0, "run --skip-quiet", LEAK)
+        self.assertIn("each request can change restarts(web). For a quicker answer, check that objective in a", text)
+
+    def test_a_leak_that_each_roll_empties_is_no_doubt(self):  # it needs 5.6h
+        self.assertNotIn("leak", self.notices(0, LEAK))
+        self.assertEqual(self.notices(0, LEAK, "timeline[0].every=7h")["leak"], "doubt")
+
+    def test_one_run_of_a_day_does_not_blame_its_number_of_requests(self):
+        busy = """
+components:
+  users: {kind: clients, arrivals: {daily: {peak: 60/s, day: 1h}}, calls: web.view, timeout: 3s}
+  web: {kind: service, replicas: 3, cores: 1, on: {view: [{work: {exponential: 44ms}}]}}
+run: {duration: 1h}
+expect: [p99(view) < 800ms]
+"""
+        self.assertIn("too few runs to tell chance from the changes within a run",
+                      self.check(3, busy)["objectives"][0]["reason"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,134 @@
+#include "sim/model/lumps/lumps.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/base/ranges.h"
+#include "sim/component/component_kind.h"
+#include "sim/model/first_traffic.h"
+#include "tests/scenario_run.h"
+
+namespace napkin::components {
+namespace {
+
+void add_undecided(const DeclarationInfo& map,
+                   const std::string& path,
+                   std::set<const DeclarationInfo*>& seen,
+                   std::string& undecided) {
+  if (!seen.insert(&map).second) {
+    return;
+  }
+  for (const KeyInfo& key : map.keys) {
+    undecided += lumping_of(key) ? "" : path + "." + key.name + " ";
+    if (const DeclarationInfo* const inner = key.value.object()) {
+      add_undecided(*inner, path + "." + key.name, seen, undecided);
+    }
+  }
+}
+
+// The other kinds refuse each jump. A kind that begins to allow them belongs in this list.
+TEST(Lumps, EachKeyOfAKindThatSkipsTimeHasADecision) {
+  std::set<const DeclarationInfo*> seen;
+  std::string undecided;
+  for (const std::string name : {"balancer",
+                                 "cache",
+                                 "cdn",
+                                 "clients",
+                                 "controller",
+                                 "dns",
+                                 "key_value",
+                                 "limiter",
+                                 "object_store",
+                                 "push_service",
+                                 "queue",
+                                 "service",
+                                 "sql"}) {
+    const ComponentKind* const kind = ComponentKinds::find(name);
+    ASSERT_NE(kind, nullptr) << name;
+    add_undecided(kind->keys(), name, seen, undecided);
+  }
+  EXPECT_EQ(undecided, "");
+}
+
+/// The lumps of a system in which `users` call `api.get` 100 times a second.
+std::vector<Lump> lumps_with(const std::string& components) {
+  Diagnostics diagnostics;
+  const ScenarioPlan plan = plan_of(
+      "components:\n  users: {kind: clients, arrivals: {poisson: 100/s}, calls: api.get}\n" +
+          components + "\nrun: {duration: 1s}",
+      diagnostics);
+  diagnostics.throw_if_any();
+  const SystemModel model(plan);
+  const Traffic traffic = first_traffic(plan);
+  const Exposures system(model, traffic);
+  return joined(lumps_of_work(system), lumps_of_thresholds(system, {}));
+}
+
+TEST(Lumps, OrdinaryTimesLimitsAndBreakersMakeNone) {
+  EXPECT_THAT(lumps_with(R"(
+  api:
+    kind: service
+    replicas: 2
+    cores: 4
+    memory: {limit: 2GB, base: 400MB, per_request: 5MB}
+    liveness: {every: 10s}
+    on: {get: [{work: {p50: 5ms, p99: 25ms}}, {call: db.read, timeout: 1s, breaker: {failures: 5}}]}
+  db: {kind: sql, cores: 4, read: {exponential: 2ms}})"),
+              testing::IsEmpty());
+}
+
+TEST(Lumps, ARarePauseHoldsUpOneReplicaAndLeavesABacklog) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api:
+    kind: service
+    replicas: 2
+    cores: 1
+    gc: {per_request: 1MB, every: 1GB, pause: {discrete: {values: [1ms, 20s], weights: [99, 1]}}}
+    on: {get: [{work: 4ms}]})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].per_second, 100.0 / 1000 / 100, 1e-9);
+  EXPECT_NEAR(lumps[0].harm_seconds, 20.0 / 2 / (1 - 0.2), 0.5);
+  EXPECT_TRUE(lumps[0].may_fail);
+}
+
+TEST(Lumps, ALoopHarmsOthersOnlyIfItTakesTheirCores) {
+  const auto with_at_once = [](const std::string& at_once) {
+    return lumps_with(R"(
+  db: {kind: service, cores: 8, on: {put: [{work: 10ms}]}}
+  api:
+    kind: service
+    on:
+      get:
+        - call: db.put
+        - branch:
+            - {share: 99.999%}
+            - {share: 0.001%, steps: [{for_each: 8000, steps: [{call: db.put}], at_once: )" +
+                      at_once + "}]}");
+  };
+  EXPECT_THAT(with_at_once("2"), testing::IsEmpty());
+  const std::vector<Lump> lumps = with_at_once("64");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].per_second, 1e-3, 1e-9);
+  EXPECT_NEAR(lumps[0].harm_seconds, 80.0 / 8 / (1 - 1.08 / 8), 0.01);
+}
+
+TEST(Lumps, ABreakerOpensAsOftenAsItsFailuresComeInARow) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api: {kind: service, on: {get: [{call: far.get, breaker: {failures: 4, open_for: 1min}}]}}
+  far: {kind: service, on: {get: [{branch: [{share: 10%, steps: [{fail: overloaded}]}, {share: 90%}]}]}})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].per_second, 100 * 1e-4, 1e-9);
+  EXPECT_GE(lumps[0].harm_seconds, 60);
+}
+
+// 10 requests are in progress on average, and an arrival finds 30 with a chance of 1.71e-7.
+TEST(Lumps, ACrowdFillsTheMemoryAsThePoissonLawSays) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api: {kind: service, memory: {limit: 400MB, base: 100MB, per_request: 10MB}, on: {get: [{wait: 100ms}]}})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].per_second, 100 * 1.71e-7, 2e-7);
+}
+
+}  // namespace
+}  // namespace napkin::components
