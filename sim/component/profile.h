@@ -191,8 +191,9 @@ struct Profile {
     double written_times = 1;  ///< that a request enters it, as for `Work`
     Law repeats{};
     double at_once = 1;
-    /// Its pieces are these ranges of the works and the calls of its operation.
+    /// Its pieces are these ranges of the works, the delays and the calls of its operation.
     std::pair<std::size_t, std::size_t> works{};
+    std::pair<std::size_t, std::size_t> delays{};
     std::pair<std::size_t, std::size_t> calls{};
   };
 

@@ -1,4 +1,5 @@
 // When a Simulation begins to skip quiet time, and the pilots that it needs for that.
+#include <algorithm>
 #include <memory>
 
 #include "sim/run/calendar/pause_trial.h"
@@ -43,13 +44,16 @@ void Simulation::start_skipper_if_costly() {
 /// A running world cannot be copied. So a pilot repeats the run with all its jumps, and tries the
 /// pause. Once the pilots have cost much more than the run, the answer is no.
 bool Simulation::would_recover() {
-  constexpr std::uint64_t kPilotTimes = 3;
+  constexpr std::uint64_t kPilotTimes = 8;  // a day has a pilot for each 3% of utilisation
   constexpr std::uint64_t kPilotEventsFree = 1'000'000;
   if (const Pilots* const repeated = pilots_.repeated) {
     if (const std::size_t asked = pilots_.answers.size(); asked < repeated->answers.size()) {
       return pilots_.answers.emplace_back(repeated->answers[asked]);
     }
-    pilots_.outcome = recovers_from_pause(world_, components_, *guard_);
+    const SystemModel model(plan_);
+    const Duration avoidance =
+        std::ranges::max_element(model.components(), {}, &ComponentModel::avoidance)->avoidance;
+    pilots_.outcome = recovers_from_pause(world_, components_, avoidance, *guard_);
     return false;
   }
   if (pilots_.events > kPilotTimes * world_.events() + kPilotEventsFree) {

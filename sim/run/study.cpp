@@ -158,12 +158,14 @@ std::size_t runs_for_samples(const ScenarioPlan& plan, const RunResult& first) {
 }
 
 /// Runs that skip time may always make the replications that a fault needs, as long as one of them
-/// fits the effort, and all cost no more than the exact run that would otherwise have to decide.
+/// is no long run itself, and all cost no more than the exact run that would otherwise have to
+/// decide.
 std::uint64_t effort_for_samples(const RunResult& first, std::uint64_t effort) {
   const double exact = static_cast<double>(first.events) * to_seconds(first.duration) /
                        to_seconds(std::max(first.simulated(), Duration{1}));
   const double samples = static_cast<double>(first.events) * kReplicationsMin;
-  return first.events <= effort && samples < exact
+  return effort > 0 && first.events <= std::max<std::uint64_t>(effort, kCheckEffort) &&
+                 samples < exact
              ? std::max(effort, static_cast<std::uint64_t>(samples))
              : effort;
 }

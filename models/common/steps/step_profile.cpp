@@ -321,11 +321,13 @@ Profile::Burst begun_burst(const Reach& reach, const Profile::Operation& sum) {
   return {.written_times = reach.written,
           .repeats = Law::constant(1.0),
           .works = {sum.works.size(), 0},
+          .delays = {sum.delays.size(), 0},
           .calls = {sum.calls.size(), 0}};
 }
 
 void end_burst(Profile::Burst burst, Profile::Operation& sum) {
   burst.works.second = sum.works.size();
+  burst.delays.second = sum.delays.size();
   burst.calls.second = sum.calls.size();
   sum.bursts.push_back(std::move(burst));
 }

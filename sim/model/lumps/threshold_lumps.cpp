@@ -9,21 +9,19 @@ namespace napkin {
 
 namespace {
 
-/// The bound of Chernoff on the chance that this share of so many calls fails.
-double chance_of_share(double share, double calls, double each) {
-  if (each <= 0 || each >= share) {
-    return each <= 0 ? 0 : 1;
-  }
-  const double rest = share < 1 ? (1 - share) * math::log((1 - share) / (1 - each)) : 0;
-  return math::exp(-calls * (share * math::log(share / each) + rest));
-}
-
 /// The chance of exactly this count, by the formula of Stirling. Requires: count >= 1.
 double chance_of_count(double count, double mean) {
   constexpr double kTwoPi = 6.283185307179586;
   return mean <= 0 ? 0
                    : math::exp(count * math::log(mean / count) + count - mean) /
                          std::sqrt(kTwoPi * count);
+}
+
+/// The chance that a call is the failure with which this share of so many calls has failed.
+double chance_of_share(double share, double calls, double each) {
+  const double count = std::max(std::ceil(share * calls), 1.0);
+  return each >= share ? 1
+                       : count / calls * chance_of_count(count, calls * each) / (1 - each / share);
 }
 
 /// The chance that a request waits longer for a core, from the exponential tail of a queue.
@@ -112,7 +110,7 @@ class ThresholdLumps {
     chances_.clear();
     double sum = 0;
     for (const Traffic::Operation& operation : traffic_.operations_of(*watched.model->part)) {
-      const double share = rule.period > 0s       ? (operation.profile->name == rule.operation ? 1 : 0)
+      const double share = rule.period > 0s ? (operation.profile->name == rule.operation ? 1 : 0)
                            : watched.requests > 0 ? operation.requests / watched.requests
                                                   : 0;
       sum += share > 0 ? share * written_chance(traffic_.index_of(operation), rule, timeout) : 0;
@@ -129,8 +127,9 @@ class ThresholdLumps {
     double sum = 0;
     for (const Exposure& part : system_.all()) {
       if (part.callers.contains(index) && part.cores < kUnlimited) {
-        const double full =
-            rule.counts_errors ? (part.crowd + rule.in_a_row) * part.remaining / part.cores : timeout;
+        const double full = rule.counts_errors
+                                ? (part.crowd + rule.in_a_row) * part.remaining / part.cores
+                                : timeout;
         // A queue has to stay that long until the last check has failed.
         sum += crowds_at(part, std::min(timeout, full) + (1 - part.busy) * noticed / 4);
       }
@@ -192,8 +191,8 @@ class ThresholdLumps {
   void add_crowd(const Profile::Limit& limit, const Exposure& part) {
     double inside = 0;
     for (const Traffic::Operation& operation : traffic_.operations_of(*part.model->part)) {
-      inside +=
-          operation.requests * system_.durations().mean_duration(traffic_.index_of(operation)) / 1e9;
+      inside += operation.requests *
+                system_.durations().mean_duration(traffic_.index_of(operation)) / 1e9;
     }
     const double mean = std::max(inside, seen_at(part).inside) / part.instances;
     const double room = std::max(limit.size, 1.0);

@@ -4,10 +4,14 @@
 #include <map>
 
 #include "sim/model/lumps/lumps.h"
+#include "sim/model/steady_loads.h"
 
 namespace napkin {
 
 namespace {
+
+/// Units that are taken away harm nobody if the rest of them is at most this busy.
+constexpr double kBusyOfRest = 0.8;
 
 /// Calls `take` for the upper values of a law, each with the number of draws a second that come
 /// close to it. The steps halve the tail, down to the draws that come once a month.
@@ -92,7 +96,8 @@ class WorkLumps {
 
   std::vector<Lump> all() && {
     for (const Traffic::Operation& operation : operations_) {
-      note_holders(operation, narrowest_of(operation) <= 1 ? &part_of(operation) : nullptr);
+      const double units = narrowest_of(operation);
+      note_holders(operation, needs_each(units, *operation.part) ? &part_of(operation) : nullptr);
     }
     for (const Traffic::Operation& operation : operations_) {
       add_pieces(operation);
@@ -130,8 +135,22 @@ class WorkLumps {
     }
   }
 
-  /// Finds the operations during which a request holds a lock or a partition, so that all of their
-  /// times hold up others.
+  /// True if a limit of the part with so many units is too busy to do without one of them.
+  bool needs_each(double units, const ScenarioPlan::Part& part) {
+    constexpr double kUnitsMax = 8;  // more have room, unless they are so full that no run skips
+    if (units <= 1 || units > kUnitsMax) {
+      return units <= 1;
+    }
+    if (!loads_) {
+      loads_ = steady_loads(traffic_);
+    }
+    return std::ranges::any_of(loads_->known, [&](const ResourceForecast& one) {
+      return one.part == &part && !one.servers && units * one.busy() >= kBusyOfRest * (units - 1);
+    });
+  }
+
+  /// Finds the operations during which a request holds a lock, a partition or a part of a tight
+  /// pool, so that all of their times hold up others.
   void note_holders(const Traffic::Operation& operation, const Exposure* holder) {
     const Exposure*& own = holders_[traffic_.index_of(operation)];
     const bool is_new = own == nullptr && holder != nullptr;
@@ -139,7 +158,7 @@ class WorkLumps {
     for (const Traffic::Callee& callee : operation.callees) {
       const Profile::Call& call = operation.profile->calls[callee.call];
       const Traffic::Operation& called = operations_[callee.operation];
-      const bool holds = narrowest_of(call, called.part->plan.profile) <= 1;
+      const bool holds = needs_each(narrowest_of(call, called.part->plan.profile), *operation.part);
       if ((holds || (is_new && call.is_awaited)) && holders_[callee.operation] == nullptr) {
         note_holders(called, holds ? &part_of(operation) : own);
       }
@@ -207,7 +226,6 @@ class WorkLumps {
 
   /// Work that leaves enough cores to the other requests is no lump.
   void add_work(const Exposure& part, CoreDemand work, double rate, const std::string& clause) {
-    constexpr double kBusyOfRest = 0.8;
     const double rest = part.cores - work.at_once;
     if (part.cores == kUnlimited || part.cores * part.busy < kBusyOfRest * rest) {
       return;
@@ -215,6 +233,11 @@ class WorkLumps {
     const double seconds = work.seconds / std::min(work.at_once, part.cores);
     const double queue = std::max(work.at_once / part.cores, 1.0) * work.piece / (1 - part.busy);
     add(part, {stall_of(part, seconds).seconds, std::min(seconds, queue)}, rate, clause);
+  }
+
+  /// All instances may share the lock, and it may be as busy as their cores or half busy.
+  void add_hold(const Exposure& part, double seconds, double rate, const std::string& clause) {
+    add(part, {seconds / (1 - std::max(part.busy, 0.5)), seconds}, rate, clause);
   }
 
   /// So many passes through steps, of which `at_once` run at a time and each takes `seconds`.
@@ -253,8 +276,7 @@ class WorkLumps {
         const auto take = [&](double time_ns, double rate) {
           const double seconds = time_ns / 1e9;
           if (holder != nullptr || pieces[index].in_order) {
-            const Exposure& held = holder != nullptr ? *holder : part;
-            add(held, {2 * stall_of(held, seconds).seconds, seconds}, rate, clause);
+            add_hold(holder != nullptr ? *holder : part, seconds, rate, clause);
           } else if (needs_core) {
             add_work(part, {seconds, seconds}, rate, clause);
           }
@@ -276,6 +298,9 @@ class WorkLumps {
     for (std::size_t index = burst.works.first; index < burst.works.second; ++index) {
       most = std::max(most, operation.works[index].times / profile.works[index].written_times);
     }
+    for (std::size_t index = burst.delays.first; index < burst.delays.second; ++index) {
+      most = std::max(most, operation.delays[index].times / profile.delays[index].written_times);
+    }
     for (const Traffic::Callee& callee : operation.callees) {
       if (callee.call >= burst.calls.first && callee.call < burst.calls.second) {
         most = std::max(most, callee.frequency.times / profile.calls[callee.call].written_times);
@@ -284,29 +309,46 @@ class WorkLumps {
     return most * burst.written_times;
   }
 
-  void add_burst(const Traffic::Operation& operation, const Profile::Burst& burst) {
-    const double passes = burst.written_times * burst.repeats.mean();
-    const StepsDemand each = demand_of(operation, burst, passes);
-    double seconds = 0;
-    for (const Traffic::Callee& callee : operation.callees) {
-      if (callee.call >= burst.calls.first && callee.call < burst.calls.second) {
-        seconds += callee.share * operation.profile->calls[callee.call].written_times / passes *
-                   system_.durations().round_trip(callee.region, callee.operation) / 1e9;
+  /// The time of all passes through the steps for each request, if they follow each other.
+  [[nodiscard]] double seconds_of(const Traffic::Operation& operation,
+                                  const Profile::Burst& burst) const {
+    const Profile::Operation& profile = *operation.profile;
+    double sum_ns = 0;
+    for (const auto& [pieces, range] :
+         {std::pair(&profile.works, burst.works), std::pair(&profile.delays, burst.delays)}) {
+      for (std::size_t index = range.first; index < range.second; ++index) {
+        sum_ns += (*pieces)[index].written_times * (*pieces)[index].time.mean();
       }
     }
+    for (const Traffic::Callee& callee : operation.callees) {
+      if (callee.call >= burst.calls.first && callee.call < burst.calls.second) {
+        sum_ns += callee.share * profile.calls[callee.call].written_times *
+                  system_.durations().round_trip(callee.region, callee.operation);
+      }
+    }
+    return sum_ns / 1e9;
+  }
+
+  void add_burst(const Traffic::Operation& operation, const Profile::Burst& burst) {
+    const double passes = burst.written_times * burst.repeats.mean();
+    StepsDemand each = demand_of(operation, burst, passes);
+    const double seconds = seconds_of(operation, burst) / passes;
+    const Exposure* const holder = holders_[traffic_.index_of(operation)];
     const bool is_parallel = burst.repeats.is_constant() && burst.repeats.mean() == 1;
-    const std::string clause =
-        name_of(operation) + (is_parallel ? " takes many cores at once" : " repeats its steps often");
+    const std::string clause = name_of(operation) + (is_parallel ? " takes many cores at once"
+                                                                 : " repeats its steps often");
     // Steps behind a condition or a drawn variable are entered at most once for each pass.
     const double entries = entries_of(operation, burst);
     const double rate = operation.requests * (entries > 0 ? entries : burst.written_times);
     const bool is_known = entries > 0 || !burst.repeats.is_constant();
+    for (auto& [part, work] : each.parts) {
+      work.at_once *= is_parallel ? burst.at_once : 1;
+    }
     for_each_in_tail(burst.repeats, rate, [&](double count, double often) {
-      StepsDemand part = each;
-      for (auto& [index, work] : part.parts) {
-        work.at_once *= is_parallel ? burst.at_once : 1;
+      add_passes(each, {count, burst.at_once, seconds}, is_known ? often : 0, clause);
+      if (holder != nullptr) {
+        add_hold(*holder, count * seconds / burst.at_once, is_known ? often : 0, clause);
       }
-      add_passes(part, {count, burst.at_once, seconds}, is_known ? often : 0, clause);
     });
   }
 
@@ -430,6 +472,7 @@ class WorkLumps {
   const std::vector<Traffic::Operation>& operations_;
   std::vector<std::optional<StepsDemand>> demands_;  // by operation
   std::vector<const Exposure*> holders_;             // likewise; see note_holders
+  std::optional<ResourceForecasts> loads_;
   std::vector<Lump> lumps_;
 };
 

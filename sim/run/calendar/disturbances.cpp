@@ -107,10 +107,9 @@ void Disturbances::add_cause(const ComponentDecision& decision) {
         sizes_.try_emplace(decision.component, own == nullptr ? 0 : own->instances).first->second;
     what += std::exchange(size, decision.value) < decision.value ? " up" : " down";
   }
-  const bool is_of_pod = std::ranges::count(
-                             std::initializer_list<DecisionType>{
-                                 kScaled, kStarted, kStopped, kReturned, kRolledOut, kRolled},
-                             decision.type) > 0;
+  constexpr DecisionType kOfPods[] = {
+      kScaled, kStarted, kStopped, kEjected, kReturned, kRolledOut, kRolled};
+  const bool is_of_pod = std::ranges::count(kOfPods, decision.type) > 0;
   causes_.insert(is_of_pod ? Routines::Cause{decision.component, what} : Routines::Cause{});
 }
 
@@ -125,7 +124,7 @@ void Disturbances::look_at(const ComponentDecision& decision, Time date) {
   last_ = std::max(last_, date);
   last_change_ = std::max(last_change_, date);
   add_cause(decision);
-  if (is_one_of({kScaled, kStarted, kRestarted, kReplaced, kOutOfMemory, kBackedOff})) {
+  if (is_one_of({kScaled, kStarted, kRestarted, kReplaced, kOutOfMemory, kBackedOff, kRolledOut})) {
     hits_[decision.component] = std::max(hits_[decision.component], date);
     const Duration back_off = decision.type == kBackedOff ? Duration{decision.value * 1ms} : 0s;
     last_ = std::max(last_, add_saturating(date, back_off + longest_delay_of(decision.component)));

@@ -91,8 +91,9 @@ double attempts_after_pause(const std::vector<RetriedCall>& retries, Duration sl
 
 bool recovers_from_pause(World& world,
                          const std::vector<std::unique_ptr<Component>>& components,
+                         Duration avoidance,
                          World::Watch& guard) {
-  constexpr int kSecondsMax = 30;
+  const std::int64_t seconds_max = (30s + std::min<Duration>(avoidance, 2min)) / 1s;
   constexpr double kFailedMore = 0.02;
   constexpr double kInFlightMore = 10;
   for (const auto& region : world.regions()) {
@@ -109,7 +110,7 @@ bool recovers_from_pause(World& world,
       }
     }
   }
-  for (int second = 0; usual && second <= kSecondsMax; ++second) {
+  for (std::int64_t second = 0; usual && second <= seconds_max; ++second) {
     const std::optional<SecondOfService> now = run_a_second(world, components, guard);
     if (!now) {
       break;

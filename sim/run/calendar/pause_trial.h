@@ -23,9 +23,11 @@ struct RetriedCall {
 
 /// Pauses all servers for a second, and runs on. Returns true if the users get their usual service
 /// back. If they do not, a chance burst could start a lasting storm of retries in any skipped hour.
+/// They get `avoidance` longer for that, because a breaker that is open for a while is no storm.
 /// The world is of no further use afterwards.
 [[nodiscard]] bool recovers_from_pause(World& world,
                                        const std::vector<std::unique_ptr<Component>>& components,
+                                       Duration avoidance,
                                        World::Watch& guard);
 
 }  // namespace napkin

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/stats/decision.h"
 
 namespace napkin {
 
@@ -42,7 +43,10 @@ void Routines::restart() {
 
 void Routines::note(const std::set<Cause>& causes) {
   for (const Cause& cause : causes) {
-    causes_.insert(is_stateless(model_.find(cause.component)) ? cause : Cause{});
+    // Without users only a check ejects a replica, when it happens to meet one that is stopping.
+    if (!users_rest_ || cause.what != to_string(DecisionType::kEjected)) {
+      causes_.insert(is_stateless(model_.find(cause.component)) ? cause : Cause{});
+    }
   }
 }
 

@@ -27,6 +27,9 @@ constexpr double kRequestsOfRun = 10'000;
 /// The same for the time in which a stock is used up, which is then known to about 1%.
 constexpr double kRequestsOfStock = 20'000;
 
+/// Above this utilisation, queues react strongly to chance and to small changes of the load.
+constexpr double kBusy = 0.8;
+
 /// It is 0 if each window is the whole run.
 Time last_edge_of_windows(const ScenarioPlan& plan) {
   Time last{0};
@@ -110,7 +113,9 @@ void Skipper::look(Time until, Time end) {
     }
     end_stretch(until, end);
   }
-  plan_stretch(until, end);
+  if (!stretch_) {
+    plan_stretch(until, end);
+  }
 }
 
 /// Lets the users rest while a routine change is under way, see routines.h.
@@ -182,7 +187,6 @@ Duration Skipper::length_for(Duration room) const {
 
 /// Either the stretches have to be unusually long, or the system changes too often.
 Refusal Skipper::lack_of_room(Duration room) const {
-  constexpr double kBusy = 0.8;
   constexpr Duration kUsualStretch = 10s;
   if (lengths_.least > std::max(room / (1 + kJumpMin), kUsualStretch) &&
       !lengths_.shortage.reason.empty()) {
@@ -214,7 +218,12 @@ void Skipper::limit_in_advance(Time end, JumpLimit& limit) {
     }
   }
   if (const std::optional<DecidingLump>& lump = run_.policy.shows) {
-    limit.need(lump->stretch, lump->clause, "make that rarer or less harmful");
+    const std::string remedy = "make that rarer or less harmful";
+    if (lump->stretch > (end - run_.world.date()) / (1 + kJumpMin)) {
+      limit.refuse(lump->clause, remedy);
+    } else {
+      limit.need(lump->stretch, lump->clause, remedy);
+    }
   }
   run_.controllers.limit_jump(limit);
   disturbances_.limit_jump(limit, stocks_.advancing_changes(run_.world.horizon()));
@@ -245,15 +254,22 @@ void Skipper::plan_stretch(Time until, Time end) {
   } else if (limit.until() - now < (1 + kJumpMin) * length) {
     wait(reason_.reason.empty() ? lack_of_room(limit.until() - now) : Refusal(reason_), true);
   } else {
-    stretch_ =
-        Stretch{.since = now, .length = length, .events = run_.world.events(), .counts = counts()};
-    requests_.begin();
-    stocks_.begin(run_.world.horizon());
-    if (run_.replay != nullptr) {
-      run_.replay->begin_stretch();
-    }
-    read_stretch(true);
+    begin_stretch(length, std::nullopt);
   }
+}
+
+void Skipper::begin_stretch(Duration length, std::optional<double> cleared_at) {
+  stretch_ = Stretch{.since = run_.world.date(),
+                     .length = length,
+                     .events = run_.world.events(),
+                     .counts = counts(),
+                     .cleared_at = cleared_at};
+  requests_.begin();
+  stocks_.begin(run_.world.horizon());
+  if (run_.replay != nullptr) {
+    run_.replay->begin_stretch();
+  }
+  read_stretch(true);
 }
 
 void Skipper::read_stretch(bool begins) {
@@ -283,7 +299,12 @@ double Skipper::limit_by_stretch(const Stretch& stretch,
   constexpr double kWarmUpInSlowest = 3;
   requests_.end();
   stocks_.end(run_.world.horizon());
-  const double busiest = stretch_watch_.limit_jump(limit);
+  JumpLimit by_chance = limit;
+  const double measured = stretch_watch_.limit_jump(stretch.cleared_at ? by_chance : limit);
+  if (stretch.cleared_at && measured > kBusyInOverload) {
+    limit = by_chance;
+  }
+  const double busiest = stretch.cleared_at.value_or(measured);
   requests_.limit_jump(limit);
   if (disturbances_.has_had_change() && requests_.is_harmed()) {
     disturbances_.limit_harmed_jump(limit);
@@ -386,6 +407,11 @@ void Skipper::end_stretch(Time until, Time end) {
   } else if (!is_safe_from_storms(busiest)) {
     wait({"retries may keep the system overloaded after a short pause", "give them a budget"},
          true);
+  } else if (busiest > kBusy && !stretch.cleared_at && skipped >= (1 + kJumpMin) * stretch.length) {
+    // A busy system passes these tests only in a calm stretch, whose queues are shorter than usual.
+    // So the next stretch stands for the skipped time, however its queues turn out.
+    wait({}, false);
+    begin_stretch(stretch.length, busiest);
   } else {
     good_lengths_ = lengths_;
     jump(stretch, now, skipped);

@@ -75,6 +75,8 @@ class Skipper {
     std::size_t parts = 0;     // that have ended
     std::uint64_t events = 0;  // of the run until its beginning
     SkippedWork::Counts counts{};
+    /// The utilisation of the stretch before it, if that one has passed the tests of the load.
+    std::optional<double> cleared_at{};
   };
 
   /// The last stretch sets these bounds for the length of the next one.
@@ -86,6 +88,7 @@ class Skipper {
   };
 
   void plan_stretch(Time until, Time end);
+  void begin_stretch(Duration length, std::optional<double> cleared_at);
   void read_stretch(bool begins);
   void end_stretch(Time until, Time end);
   void limit_in_advance(Time end, JumpLimit& limit);

@@ -99,7 +99,7 @@ ROLLS = """
 components:
   users: {kind: clients, arrivals: {poisson: 1500/s}, calls: lb.view, timeout: 2s}
   lb: {kind: balancer, to: [web.view], learns_after: 2s}
-  web: {kind: service, replicas: 4, cores: 4, start_up: 5s, pre_stop: 5s, on: {view: [{work: {exponential: 4ms}}]}}
+  web: {kind: service, replicas: 4, cores: 4, start_up: 40s, pre_stop: 5s, on: {view: [{work: {exponential: 4ms}}]}}
 timeline: [{at: 3h, every: 6h, do: web.roll}]
 run: {duration: 24h}
 expect: [p99(view) < 100ms]
@@ -127,16 +127,19 @@ class UnseenHarm(Lumps):
     def test_a_run_simulates_a_lump_that_could_turn_its_objective(self):
         for clause, scenario in UNSOUND.items():
             with self.subTest(clause):
-                self.assertIn(clause, self.result(1, scenario, "run.duration=5h")["skip_refusal"])
+                result = self.result(None, scenario, "run.duration=5h")
+                self.assertEqual(result["skipped"], [])
+                self.assertGreater(result["expectations"][0]["value"], result["expectations"][0]["limit"])
 
     def test_a_lump_beyond_the_effort_withholds_the_pass_and_is_named(self):
         result = self.result(3, PAUSES, "run.duration=30d", "users.arrivals.poisson=200/s", "api.gc.every=100GB",
                              "expect=[error_rate(view) < 0.03%]")
         self.assertIn("api.gc pauses for long about once in", result["expectations"][0]["reason"])
-        self.assertLess(result["events"], 5e6)
+        self.assertLess(result["simulated_ns"], result["duration_ns"] / 100)
 
-    def test_a_lump_within_the_margin_costs_no_time(self):  # it harms 6% of the requests
-        result = self.result(0, PAUSES, "run.duration=24h", "expect=[error_rate(view) < 15%]")
+    def test_a_lump_within_the_margin_costs_no_time(self):  # it harms 0.2% of the requests
+        result = self.result(0, PAUSES, "run.duration=24h", "api.gc.pause.discrete.values=[30ms, 3s]",
+                             "expect=[error_rate(view) < 2%]")
         self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)
 
     def test_an_ordinary_system_skips_nine_tenths_of_its_day(self):
@@ -172,7 +175,8 @@ class KnownEvents(Lumps):
         once, four_times = self.result(0, ROLLS, "timeline[0].every=24h"), self.result(0, ROLLS)
         self.assertLess(four_times["events"], 1.5 * once["events"])
         self.assertEqual([one["outcome"] for one in four_times["timeline"]], ["done"] * 4)
-        self.assertAlmostEqual(four_times["operations"][0]["requests"]["arrived"] / (1500 * 86400), 1, delta=2e-4)
+        # The users rest for 0.3% of the day.
+        self.assertAlmostEqual(four_times["operations"][0]["requests"]["arrived"] / (1500 * 86400), 1, delta=1.5e-3)
 
     def test_a_harmful_roll_counts_each_time(self):  # the balancer learns too late that a replica has stopped
         harmful = ("web.pre_stop=0s", "lb.next_server=false", "lb.eject_for=0s")
