@@ -59,6 +59,7 @@ struct SettledCache {
     double restarts = 0;                ///< of its time to live, per second, before that has ended
     double stores = 0;                  ///< per second, while the key has no fresh object
     std::vector<double> size_shares{};  ///< of its objects, by the entries of `sizes`
+    double deletes = 0;                 ///< of a key, per second
   };
 
   std::string name{};         ///< as in its profile

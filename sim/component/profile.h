@@ -188,7 +188,9 @@ struct Profile {
 
   /// Steps that one request repeats, or does at the same time.
   struct Burst {
-    double written_times = 1;  ///< that a request enters it, as for `Work`
+    double times = 1;          ///< that a request enters it; 0 if only a run shows it
+    double written_times = 1;  ///< as for `Work`
+    bool is_rare = false;      ///< as for `Chance`
     Law repeats{};
     double at_once = 1;
     /// Its pieces are these ranges of the works, the delays and the calls of its operation.
@@ -244,7 +246,8 @@ struct Profile {
     double asked_share = 1;
     double id_span = 0;  ///< from the first id of a range to that of the next; 0 without ranges
     std::vector<Burst> bursts{};
-    double fail_share = 0;  ///< of the requests, which its own steps fail by chance
+    std::vector<Work> replies{};  ///< those that steps give a size; `time` has their bytes
+    double fail_share = 0;        ///< of the requests, which its own steps fail by chance
     /// A formula decides how long it works or how often it repeats steps.
     bool has_open_amounts = false;
 

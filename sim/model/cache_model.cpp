@@ -147,7 +147,8 @@ class BalanceSolver {
                                       .present = present,
                                       .uses = uses(key),
                                       .restarts = renewals(key) + key.deletes + evictions,
-                                      .stores = stores});
+                                      .stores = stores,
+                                      .deletes = key.deletes});
     balance.contents.objects += bands_[band].keys * present;
   }
 

@@ -80,6 +80,7 @@ struct ComponentModel {
   Duration detection{0};  ///< the longest time that its health checks need to take a server out
 
   std::vector<FailureThreshold> thresholds{};
+  Duration retry_wait{0};  ///< the longest written time before a retry or a repeated delivery
   std::vector<Fact<Law>> stalls{};            ///< the written distributions with Lumping::kStall
   std::vector<Fact<Law>> amounts{};           ///< the same for counts and sizes
   std::optional<double> crowd{};              ///< the smallest of its limits with Lumping::kCrowd

@@ -127,6 +127,10 @@ class FactReader {
     if (!lumping && key.written) {
       model_.undecided_keys.push_back(key.path);
     }
+    const KeyRole role = key.info->role;
+    if (role == KeyRole::kRetryWait || role == KeyRole::kRedelivery) {
+      add_retry_waits(key.written);
+    }
     const std::optional<Fact<double>> number = key.number();
     if (lumping == Lumping::kCrowd && number && key.info->value.unit == QuantityKind::kCount) {
       model_.crowd = std::min(number->value, model_.crowd.value_or(number->value));
@@ -147,6 +151,19 @@ class FactReader {
       }
     } else {
       add_law(key.written, key.info->value);
+    }
+  }
+
+  /// A value may also be a list of times, or a distribution with times as its parameters.
+  void add_retry_waits(const Node& value) {
+    if (const Parsed<Quantity> time = parse_quantity(value.text(), QuantityKind::kDuration)) {
+      model_.retry_wait = std::max(model_.retry_wait, Duration{time->whole});
+    }
+    for (const NodeEntry& entry : value.entries()) {
+      add_retry_waits(entry.value);
+    }
+    for (const Node& item : value.items()) {
+      add_retry_waits(item);
     }
   }
 
@@ -390,6 +407,7 @@ class FactReader {
         add_time(key, model_.pauses);
         break;
       case KeyRole::kPeriod:
+      case KeyRole::kRedelivery:
         add_period(key);
         break;
       case KeyRole::kMemory:

@@ -12,8 +12,7 @@ namespace napkin {
 
 struct Lump {
   std::string subject{};  ///< a component
-  std::string clause{};   ///< for users: "the garbage collector of api pauses for long"
-  /// It is 0 if only a run shows how often it happens.
+  std::string clause{};   ///< for users: "api.gc makes a long pause"
   double per_second = 0;
   /// One of them harms as many requests as arrive in this time.
   double harm_seconds = 0;
@@ -21,8 +20,8 @@ struct Lump {
   double piled_up = 0;       ///< the most requests or messages that then wait
   bool may_fail = false;     ///< the requests that it harms
   bool is_regular = false;   ///< a timer starts it
-  /// It is a decision, which ends a stretch. So no stretch that stands for other time has one.
-  bool disturbs = false;
+  /// The rate is only an upper bound. So a high one does not prove that a stretch has any.
+  bool may_be_rarer = false;
   std::vector<std::string> spared{};  ///< the operations of users that it cannot harm
 
   friend bool operator==(const Lump&, const Lump&) = default;

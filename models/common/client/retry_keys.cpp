@@ -44,12 +44,14 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
       .setting()
       .more("failures", "a retry comes later")
       .less("failures", "retries come in a burst")
-      .usual("1ms", "1min");
+      .usual("1ms", "1min")
+      .role(KeyRole::kRetryWait);
   keys.duration("increment", &RetrySchedule::Options::increment)
       .otherwise("100ms")
       .acts_with("backoff", {"incremental"})
       .help("with incremental: added to the wait after each retry")
-      .setting();
+      .setting()
+      .role(KeyRole::kRetryWait);
   keys.number("multiplier", &RetrySchedule::Options::multiplier)
       .at_least(1)
       .otherwise("2")
@@ -61,7 +63,8 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
       .otherwise("20s")
       .help("the longest wait")
       .setting()
-      .usual("10ms", "1h");
+      .usual("10ms", "1h")
+      .role(KeyRole::kRetryWait);
   keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
     if (options.cap < options.base) {
       places.out_of_bounds("cap", "cap is less than base", "make cap at least base");

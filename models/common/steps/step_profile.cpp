@@ -257,6 +257,9 @@ std::string name_in_bytes(const Step& step) {
 void add_reply(const Step& step, const Reach& reach, Profile::Operation& sum) {
   sum.reply_bytes += reach.times * mean_of(step.bytes);
   sum.reply_sizes = step.bytes && step.bytes->law ? step.bytes->law : sum.reply_sizes;
+  if (const std::optional<Law> bytes = step.bytes ? reach.law_of(*step.bytes) : std::nullopt) {
+    sum.replies.push_back(reach.piece(*bytes));
+  }
   const std::string name = name_in_bytes(step);
   const auto passed =
       std::find_if(sum.calls.rbegin(), sum.calls.rend(), [&name](const Profile::Call& call) {
@@ -318,7 +321,9 @@ void add_call(const Step& step,
 }
 
 Profile::Burst begun_burst(const Reach& reach, const Profile::Operation& sum) {
-  return {.written_times = reach.written,
+  return {.times = reach.times,
+          .written_times = reach.written,
+          .is_rare = reach.chance.is_rare,
           .repeats = Law::constant(1.0),
           .works = {sum.works.size(), 0},
           .delays = {sum.delays.size(), 0},

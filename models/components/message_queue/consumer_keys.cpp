@@ -45,7 +45,7 @@ void declare_redelivery(Declaration<ConsumerKeys>& keys) {
   keys.key("dead_letters", &ConsumerKeys::dead_letters, values::call_reference())
       .help("the queue that then gets it, such as failed.publish; default: it is only counted");
   keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
-      .role(KeyRole::kPeriod)
+      .role(KeyRole::kRedelivery)
       .otherwise("1s")
       .help(
           "pause before a failed message is delivered again; timeout: it returns when the timeout "
@@ -53,7 +53,8 @@ void declare_redelivery(Declaration<ConsumerKeys>& keys) {
       .setting()
       .less("failures", "a failing consumer gets more attempts")
       .more("failures", "a failed message waits longer")
-      .usual("", "1h");
+      .usual("", "1h")
+      .lumps(Lumping::kTimer);
 }
 
 void declare_fetching(Declaration<ConsumerKeys>& keys) {

@@ -5,6 +5,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/model/forecast.h"
+#include "sim/spec/lines.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {
@@ -42,6 +43,7 @@ Exposures::Exposures(const SystemModel& model, const Traffic& traffic)
   add_callers();
   for (Exposure& part : all_) {
     add_limits(part);
+    add_line(part);
     add_spared(part);
   }
 }
@@ -95,6 +97,34 @@ void Exposures::add_limits(Exposure& part) const {
   }
 }
 
+void Exposures::add_line(Exposure& part) const {
+  std::set<std::size_t> regions;
+  for (const std::size_t index : part.callers) {
+    const ScenarioPlan::Part& caller = *all_[index].model->part;
+    regions.insert(caller.region);
+    regions.insert(caller.spread.begin(), caller.spread.end());
+  }
+  for (const std::size_t one : regions) {
+    for (const std::size_t other : regions) {
+      const double bps = one < other ? line_between(traffic_.plan(), one, other).bandwidth_bps : 0;
+      part.line_bps = bps > 0 ? std::min(part.line_bps, bps) : part.line_bps;
+    }
+  }
+}
+
+Exposure Exposures::behind_line(const Exposure& part) const {
+  Exposure wide = part;
+  wide.instances = 1;
+  wide.spared.clear();
+  for (const Exposure& other : all_) {
+    if (other.line_bps < kUnlimited) {
+      wide.requests = std::max(wide.requests, other.requests);
+      wide.timeout = std::min(wide.timeout, other.timeout);
+    }
+  }
+  return wide;
+}
+
 /// An operation is spared if its requests reach neither the part, nor a caller whose slots the
 /// part's requests can fill. Parts on shared machines spare nobody.
 void Exposures::add_spared(Exposure& part) const {
@@ -146,8 +176,8 @@ double Exposures::reaction_to(const Exposure& part, double delay) const {
       for (const std::string& name : rule.watched) {
         const ScenarioPlan::Part* const watched = traffic_.plan().find_part(name);
         if (is_noticed && watched != nullptr && part.callers.contains(index_of(*watched))) {
-          const bool is_of_one = rule.effect != FailureThreshold::Effect::kStopsCalls &&
-                                 &of(*watched) == &part;
+          const bool is_of_one =
+              rule.effect != FailureThreshold::Effect::kStopsCalls && &of(*watched) == &part;
           longest = std::max(longest,
                              seconds_of_effect(rule, *caller.model, *of(*watched).model) /
                                  (is_of_one ? part.instances : 1));
@@ -171,7 +201,7 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
   const double piled_up = held.delay * part.requests / part.instances;
   const bool may_fail = 2 * held.delay > part.timeout || 2 * piled_up > part.crowd;
   const double seconds = held.seconds + (may_fail ? reaction_to(part, held.delay) : 0);
-  if (!(seconds * part.requests >= kVictimsMin)) {
+  if (seconds * part.requests + held.brought < kVictimsMin) {
     return std::nullopt;
   }
   return Lump{.subject = traffic_.plan().common_name(*part.model->part),
@@ -179,7 +209,7 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
               .per_second = per_second,
               .harm_seconds = seconds,
               .delay_seconds = held.delay,
-              .piled_up = piled_up,
+              .piled_up = piled_up + held.brought,
               .may_fail = may_fail,
               .spared = part.spared};
 }

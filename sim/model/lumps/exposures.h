@@ -24,12 +24,13 @@ struct Exposure {
   double instances = 1;
   double cores = kUnlimited;  ///< of an instance
   double busy = 0;
-  double remaining = 0;  ///< of a piece of work in progress, on average
+  double remaining = 0;             ///< of a piece of work in progress, on average
   std::set<std::size_t> callers{};  ///< the parts from which requests reach it, and itself
   /// The next ones cover all of these parts.
-  double timeout = kUnlimited;  ///< the shortest
-  double crowd = kUnlimited;    ///< the fewest requests that an instance may have at once
-  double attempts = 1;          ///< to which retries without a budget can multiply a request
+  double timeout = kUnlimited;        ///< the shortest
+  double crowd = kUnlimited;          ///< the fewest requests that an instance may have at once
+  double attempts = 1;                ///< to which retries without a budget can multiply a request
+  double line_bps = kUnlimited;       ///< the narrowest line between their regions
   std::vector<std::string> spared{};  ///< see Lump
 };
 
@@ -37,6 +38,7 @@ struct Exposure {
 struct Holdback {
   double seconds = 0;  ///< as Lump::harm_seconds
   double delay = 0;
+  double brought = 0;  ///< the messages of the event itself that wait
 };
 
 class Exposures {
@@ -57,6 +59,9 @@ class Exposures {
 
   [[nodiscard]] std::size_t index_of(const ScenarioPlan::Part& part) const;
 
+  /// The part as the users see it if a line to it is blocked: any of them may need that line.
+  [[nodiscard]] Exposure behind_line(const Exposure& part) const;
+
   /// Adds the time for which breakers, restarts and retries prolong the harm. Returns nothing if it
   /// harms so few requests that the interval of a run covers it.
   [[nodiscard]] std::optional<Lump> lump_at(const Exposure& part,
@@ -67,6 +72,7 @@ class Exposures {
  private:
   void add_callers();
   void add_limits(Exposure& part) const;
+  void add_line(Exposure& part) const;
   void add_spared(Exposure& part) const;
   [[nodiscard]] double reaction_to(const Exposure& part, double delay) const;
 

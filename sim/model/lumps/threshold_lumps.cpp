@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/model/lumps/failure_chances.h"
 #include "sim/model/lumps/lumps.h"
 #include "sim/random/math.h"
 
@@ -22,13 +23,6 @@ double chance_of_share(double share, double calls, double each) {
   const double count = std::max(std::ceil(share * calls), 1.0);
   return each >= share ? 1
                        : count / calls * chance_of_count(count, calls * each) / (1 - each / share);
-}
-
-/// The chance that a request waits longer for a core, from the exponential tail of a queue.
-double chance_of_wait(const Exposure& part, double seconds) {
-  return part.remaining <= 0 || part.cores == kUnlimited
-             ? 0
-             : part.busy * math::exp(-seconds * part.cores * (1 - part.busy) / part.remaining);
 }
 
 /// How often a second the queue of any instance grows to this wait.
@@ -74,46 +68,22 @@ class ThresholdLumps {
                         .delay_seconds = seconds,
                         .piled_up = seconds * part.requests,
                         .may_fail = true,
-                        .disturbs = true,
+                        .may_be_rarer = true,
                         .spared = part.spared});
     }
   }
 
-  /// The chance that the written steps fail a request, or that one of their times exceeds the
-  /// timeout. A call that closes a cycle does not count.
-  double written_chance(std::size_t index, const FailureThreshold& rule, double timeout) {
-    if (const auto [known, is_new] = chances_.try_emplace(index, 0); !is_new) {
-      return known->second;
-    }
-    const Traffic::Operation& operation = traffic_.operations()[index];
-    const Profile::Operation& profile = *operation.profile;
-    double sum = rule.counts_errors ? profile.fail_share : 0;
-    const auto add_tails = [&](const auto& pieces, const std::vector<Frequency>& times) {
-      for (std::size_t piece = 0; piece < std::min(pieces.size(), times.size()); ++piece) {
-        sum += times[piece].times * (1 - pieces[piece].time.cdf(1e9 * timeout));
-      }
-    };
-    if (timeout < kUnlimited) {
-      add_tails(profile.works, operation.works);
-      add_tails(profile.delays, operation.delays);
-    }
-    for (const Traffic::Callee& callee : operation.callees) {
-      if (profile.calls[callee.call].is_awaited && callee.calls > 0) {
-        sum += callee.calls * written_chance(callee.operation, rule, timeout);
-      }
-    }
-    return chances_[index] = std::min(sum, 1.0);
-  }
-
   /// The mean over the calls that the rule counts.
-  double written_chance(const FailureThreshold& rule, const Exposure& watched, double timeout) {
-    chances_.clear();
+  [[nodiscard]] double written_chance(const FailureThreshold& rule,
+                                      const Exposure& watched,
+                                      double timeout) const {
+    FailureChances chances(traffic_, rule.counts_errors, timeout);
     double sum = 0;
     for (const Traffic::Operation& operation : traffic_.operations_of(*watched.model->part)) {
       const double share = rule.period > 0s ? (operation.profile->name == rule.operation ? 1 : 0)
                            : watched.requests > 0 ? operation.requests / watched.requests
                                                   : 0;
-      sum += share > 0 ? share * written_chance(traffic_.index_of(operation), rule, timeout) : 0;
+      sum += share > 0 ? share * chances.of(traffic_.index_of(operation)) : 0;
     }
     return sum;
   }
@@ -138,7 +108,9 @@ class ThresholdLumps {
   }
 
   /// How often a second the rule acts on any instance.
-  double rate_of(const FailureThreshold& rule, const Exposure& owner, const Exposure& watched) {
+  [[nodiscard]] double rate_of(const FailureThreshold& rule,
+                               const Exposure& owner,
+                               const Exposure& watched) const {
     constexpr double kUnseen = 3;   // failures that a sample may lack by chance
     constexpr double kRefuted = 5;  // so many expected cases would have shown in the sample
     const bool checks = rule.period > 0s;
@@ -213,7 +185,6 @@ class ThresholdLumps {
   const Exposures& system_;
   const Traffic& traffic_;
   const SeenService& seen_;
-  std::map<std::size_t, double> chances_;  // of the present rule, by operation
   std::vector<Lump> lumps_;
 };
 

@@ -50,7 +50,7 @@ std::string remedy_of(const SlowProcess& process) {
   using enum PhaseType;
   const std::string in_short_run = ", and test it in a short run of its own";
   return process.type == kTimer          ? "leave out that key" + in_short_run
-         : process.type == kRareRequest  ? "leave out " + process.subject + in_short_run
+         : process.type == kRareRequest  ? "leave out " + process.detail + in_short_run
          : process.type == kCollection   ? "leave out its gc" + in_short_run
          : process.type == kEngineWrites ? "leave out its engine" + in_short_run
                                          : "";

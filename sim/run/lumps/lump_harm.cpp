@@ -79,9 +79,9 @@ class LumpScale {
       return !is_upper() ? 0 : measure_.quantile ? share * pushed_over(lump) : share * delay_ns / 2;
     }
     if (is_level()) {
-      const double rise = measure_.kind == QuantityKind::kDuration      ? delay_ns
+      const double rise = measure_.kind == QuantityKind::kDuration    ? delay_ns
                           : measure_.info.rule == LevelRule::kBacklog ? lump.piled_up
-                                                                        : 0;
+                                                                      : 0;
       return is_upper() && own_.value.value_or(0) + rise > objective_.limit.value ? count : 0;
     }
     if (measure_.kind == QuantityKind::kRatio) {
@@ -107,8 +107,10 @@ class LumpScale {
   /// The chance of a lump in a window that a level may ignore, as an interval ignores 5%.
   static constexpr double kLevelRisk = 0.05;
 
-  [[nodiscard]] bool is_upper() const { return symbol_of(objective_.comparison).front() == '<' ||
-           measure_.info.direction == Direction::kLowerIsBetter; }
+  [[nodiscard]] bool is_upper() const {
+    return symbol_of(objective_.comparison).front() == '<' ||
+           measure_.info.direction == Direction::kLowerIsBetter;
+  }
 
   /// The share of the harmed requests that exceed the limit of a percentile.
   [[nodiscard]] double pushed_over(const Lump& lump) const {
@@ -153,9 +155,14 @@ const LumpSum* deciding_among(const LumpSums& sums, double margin) {
 }
 
 std::string clause_with_rate(const Lump& lump) {
-  return lump.per_second <= 0 ? lump.clause + " now and then"
-                              : lump.clause + (lump.is_regular ? " every " : " about once in ") +
-                                    reports::rough_duration(1e9 / lump.per_second);
+  constexpr double kFrequent = 1.0 / 60;  // such a bound says nothing
+  if (lump.may_be_rarer && lump.per_second > kFrequent) {
+    return lump.clause + " now and then";
+  }
+  const char* const how_often = lump.is_regular     ? " every "
+                                : lump.may_be_rarer ? ", perhaps once in "
+                                                    : ", about once in ";
+  return lump.clause + how_often + reports::rough_duration(1e9 / lump.per_second);
 }
 
 LumpSums unseen_in_window(const LumpScale& scale, const TimeWindow& window, const RunResult& run) {
@@ -171,7 +178,7 @@ LumpSums unseen_in_window(const LumpScale& scale, const TimeWindow& window, cons
   LumpSums sums;
   for (const UnseenLumps& one : run.skipping.unseen) {
     for (const Lump& lump : seconds_in(one) > 0 ? std::span(one.lumps) : std::span<const Lump>()) {
-      const double rate = lump.per_second > 0 ? lump.per_second : one.rate_max;
+      const double rate = std::min(lump.per_second, one.rate_max);
       const double weight = scale.is_level() ? 1 : one.load / load.value();
       sums[lump.clause].add(
           lump, scale.harm(lump, weight * rate * seconds_in(one), to_seconds(until - since)));
@@ -186,15 +193,17 @@ std::vector<Lump> last_lumps(const ScenarioPlan& plan, const RunResult& result) 
   const Traffic traffic = has_curve_of_load(plan)
                               ? Traffic(plan,
                                         [&](const LoadShape& load, const Profile::Source& source) {
-                                          const Time end = std::min(result.duration, plan.load_stays_from);
+                                          const Time end =
+                                              std::min(result.duration, plan.load_stays_from);
                                           return rate_without_spikes(load, source, end);
                                         })
                               : first_traffic(plan);
   const Exposures system(model, traffic);
   // The failures of a fault or a spike say nothing about the usual ones.
-  const SeenService seen = result.steady && result.skipping.skipped == 0s
-                               ? service_between({}, result, result.measured() * result.replications)
-                               : SeenService{};
+  const SeenService seen =
+      result.steady && result.skipping.skipped == 0s
+          ? service_between({}, result, result.measured() * result.replications)
+          : SeenService{};
   return joined(lumps_of_work(system), lumps_of_thresholds(system, seen));
 }
 
@@ -235,9 +244,8 @@ void judge_unseen_lumps(const ScenarioPlan& plan,
       continue;
     }
     const Lump& lump = worst->worst;
-    const Duration stretch = lump.per_second <= 0 || lump.disturbs
-                                 ? kNever
-                                 : time_after(Time{0}, 2 * kLumpsToSee / lump.per_second);
+    const Duration stretch =
+        lump.may_be_rarer ? kNever : time_after(Time{0}, 2 * kLumpsToSee / lump.per_second);
     if (!result.skipping.deciding || stretch > result.skipping.deciding->stretch) {
       result.skipping.deciding = {clause_with_rate(lump), stretch};
     }
@@ -266,9 +274,7 @@ void add_pending_lumps(const ScenarioPlan& plan, const RunResult& result, SlowPr
   };
   std::vector<Lump> lumps = last_lumps(plan, result);
   // The bounds for a run with jumps have covered its whole length.
-  std::erase_if(lumps, [&](const Lump& one) {
-    return one.per_second <= 0 || period_of(one) <= result.duration;
-  });
+  std::erase_if(lumps, [&](const Lump& one) { return period_of(one) <= result.duration; });
   for (std::size_t index = 0; index < plan.expectations.size() && !lumps.empty(); ++index) {
     const Expectation& objective = plan.expectations[index];
     const LumpScale scale(objective, result.expectations.at(index), result);
@@ -277,8 +283,9 @@ void add_pending_lumps(const ScenarioPlan& plan, const RunResult& result, SlowPr
       sums[lump.clause].add(lump, scale.harm(lump, lump.per_second * kMonthSeconds, kMonthSeconds));
     }
     // The faults of the written run take nothing from the margin of the later time.
-    const double beyond =
-        result.steady && objective.measure.quantile ? scale.share_slower_than(objective.limit.value) : 0;
+    const double beyond = result.steady && objective.measure.quantile
+                              ? scale.share_slower_than(objective.limit.value)
+                              : 0;
     const double margin = scale.is_level() ? 1 : scale.margin(beyond);
     if (const LumpSum* const worst = deciding_among(sums, margin)) {
       all.add({.type = PhaseType::kLump,

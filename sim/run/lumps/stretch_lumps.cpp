@@ -1,7 +1,6 @@
 #include "sim/run/lumps/stretch_lumps.h"
 
-#include <algorithm>
-
+#include "sim/base/ranges.h"
 #include "sim/run/lumps/lump_harm.h"
 
 namespace napkin {
@@ -19,15 +18,10 @@ void StretchLumps::skip(const Jump& jump,
                      .until = jump.until(),
                      .load = load,
                      .rate_max = kLumpsToSee / to_seconds(jump.stretch)};
-  for (const Lump& lump : known.of_work) {
-    if (lump.per_second < unseen.rate_max) {
-      unseen.lumps.push_back(lump);
-    }
-  }
-  for (Lump& lump : lumps_of_thresholds(*known.system, seen)) {
-    lump.per_second = std::min(lump.per_second, unseen.rate_max);
-    unseen.lumps.push_back(std::move(lump));
-  }
+  unseen.lumps = joined(known.of_work, lumps_of_thresholds(*known.system, seen));
+  std::erase_if(unseen.lumps, [&unseen](const Lump& one) {
+    return !one.may_be_rarer && one.per_second >= unseen.rate_max;
+  });
   unseen_.push_back(std::move(unseen));
 }
 

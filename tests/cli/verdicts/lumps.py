@@ -7,7 +7,7 @@ from scenario_case import Case
 
 # Each system is sound in any five minutes without its event. The text is the clause that names it.
 UNSOUND = {
-    "api.post repeats its steps often": """
+    "api.post runs a very long loop": """
 components:
   users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.post}
   api:
@@ -39,7 +39,7 @@ components:
     on: {resize: [{wait: {exponential: 250ms}}]}
 expect: [error_rate(resize) < 0.5%]
 """,
-    "api.gc pauses for long": """
+    "api.gc makes a long pause": """
 components:
   users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.view}
   api:
@@ -56,7 +56,106 @@ components:
 expect: [error_rate(get) < 0.5%]
 """,
 }
-PAUSES, HOT_KEY = (UNSOUND[key] for key in ("api.gc pauses for long", "a hot key of cache expires every 30min"))
+# Here the lump lies behind a failure, a queue, a reply or a cache, so the steady state does not show its steps.
+INDIRECT = {
+    "api.view has a very long piece of work": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.view}
+  api: {kind: service, cores: 1, on: {view: [{work: 5ms}, {call: index.find, otherwise: [{work: 40s}]}]}}
+  index: {kind: service, on: {find: [{branch: [{share: 0.004%, steps: [{fail: overloaded}]}, {share: 99.996%}]}]}}
+expect: [error_rate(view) < 0.5%]
+""",
+    "api.pay holds up others while it waits for a retry": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.pay}
+  api:
+    kind: service
+    resources: {account: {capacity: 1}}
+    on: {pay: [{hold: account, steps: [{call: bank.book, retry: {retries: 1, base: 40s, cap: 40s, jitter: none}}]}]}
+  bank: {kind: service, on: {book: [{branch: [{share: 0.004%, steps: [{fail: unavailable}]}, {share: 99.996%}]}]}}
+expect: [error_rate(pay) < 0.5%]
+""",
+    "api.post runs a very long loop": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.post}
+  api:
+    kind: service
+    on:
+      post:
+        - call: mail.publish
+        - respond: ok
+        - branch: [{share: 0.002%, steps: [{for_each: 5000, steps: [{call: mail.publish}]}]}, {share: 99.998%}]
+  mail: {kind: queue, consumers: [{call: sender.send, workers: 2, in_order: false}]}
+  sender: {kind: service, on: {send: [{wait: 40ms}]}}
+expect: [lag(mail) < 20s]
+""",
+    "holds up others while it waits for a retry": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: jobs.publish}
+  jobs: {kind: queue, partitions: 1, consumers: [{call: worker.run, in_order: true, retry_delay: 1min}]}
+  worker: {kind: service, on: {run: [{branch: [{share: 0.002%, steps: [{fail: unavailable}]}, {share: 99.998%}]}]}}
+expect: [lag(jobs) < 20s]
+""",
+    "api.view has a very large message": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.view}
+  api:
+    kind: service
+    bandwidth: 80Mbps
+    on:
+      view:
+        - branch:
+            - {share: 0.004%, steps: [{return: ok, bytes: 400MB}]}
+            - {share: 99.996%, steps: [{return: ok, bytes: 2kB}]}
+expect: [error_rate(view) < 0.5%]
+""",
+    "files.export has a very large message": """
+regions: {east: {}, west: {}}
+links: [{between: [east, west], latency: 20ms, bandwidth: 80Mbps}]
+components:
+  users:
+    kind: clients
+    region: east
+    arrivals: {poisson: 20/s}
+    timeout: 2s
+    requests: [{call: api.view, share: 95%}, {call: files.export, share: 5%}]
+  api: {kind: service, region: west, on: {view: [{work: 1ms}]}}
+  files:
+    kind: service
+    region: west
+    on: {export: [{return: ok, bytes: {discrete: {values: [2kB, 400MB], weights: [1250, 1]}}}]}
+expect: [error_rate(view) < 0.5%]
+""",
+    "a hot key of cache is deleted": """
+components:
+  users:
+    kind: clients
+    arrivals: {poisson: 20/s}
+    key: 1
+    timeout: 2s
+    requests: [{call: cache.get, share: 99.996%}, {call: cache.delete, share: 0.004%}]
+  cache: {kind: cache, warm: settled, lease: 40s, behind: {call: db.read, timeout: 60s}}
+  db: {kind: sql, cores: 8, read: 30s}
+expect: [error_rate(get) < 0.5%]
+""",
+    "api.view runs a very long loop": """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, key: {uniform: {low: 0, high: 800}}, calls: api.view}
+  api:
+    kind: service
+    on:
+      view:
+        - call: cache.get
+        - respond: ok
+        - branch:
+            - {share: 0.004%, steps: [{for_each: 1500, at_once: 100, steps: [{call: cache.put, key: item + 5000}]}]}
+            - {share: 99.996%}
+  cache: {kind: cache, capacity: 1000, warm: settled, behind: {call: far.read}}
+  far: {kind: service, on: {read: [{wait: 300ms}]}}
+expect: [p99(view) < 100ms]
+""",
+}
+PAUSES, HOT_KEY = (UNSOUND[key] for key in ("api.gc makes a long pause", "a hot key of cache expires every 30min"))
 ORDINARY = """
 components:
   users: {kind: clients, arrivals: {daily: {peak: 500/s}}, key: {zipf: {n: 100k, s: 0.9}}, calls: lb.view}
@@ -124,17 +223,21 @@ class Lumps(Case):
 
 
 class UnseenHarm(Lumps):
-    def test_a_run_simulates_a_lump_that_could_turn_its_objective(self):
+    def test_a_check_simulates_a_lump_that_could_turn_its_objective(self):
+        for clause, scenario in (*UNSOUND.items(), *INDIRECT.items()):
+            with self.subTest(clause):
+                self.napkin(1, "check", scenario, "run.duration=5h")
+
+    def test_a_run_with_jumps_measures_such_a_lump(self):
         for clause, scenario in UNSOUND.items():
             with self.subTest(clause):
-                result = self.result(None, scenario, "run.duration=5h")
-                self.assertEqual(result["skipped"], [])
-                self.assertGreater(result["expectations"][0]["value"], result["expectations"][0]["limit"])
+                objective = self.result(None, scenario, "run.duration=5h")["expectations"][0]
+                self.assertGreater(objective["value"], objective["limit"])
 
     def test_a_lump_beyond_the_effort_withholds_the_pass_and_is_named(self):
         result = self.result(3, PAUSES, "run.duration=30d", "users.arrivals.poisson=200/s", "api.gc.every=100GB",
                              "expect=[error_rate(view) < 0.03%]")
-        self.assertIn("api.gc pauses for long about once in", result["expectations"][0]["reason"])
+        self.assertIn("api.gc makes a long pause, about once in", result["expectations"][0]["reason"])
         self.assertLess(result["simulated_ns"], result["duration_ns"] / 100)
 
     def test_a_lump_within_the_margin_costs_no_time(self):  # it harms 0.2% of the requests
@@ -147,7 +250,7 @@ class UnseenHarm(Lumps):
         self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)
 
     def test_a_short_run_goes_on_to_a_lump(self):
-        for clause, scenario in UNSOUND.items():
+        for clause, scenario in (*UNSOUND.items(), *INDIRECT.items()):
             with self.subTest(clause):
                 self.assertIn(clause, self.napkin(3, "check", scenario, "run.duration=90s"))
 

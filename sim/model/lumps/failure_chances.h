@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstddef>
+#include <map>
+
+#include "sim/model/lumps/exposures.h"
+
+namespace napkin {
+
+/// The chance that a call fails while no fault is under way: the written steps fail it, or one of
+/// their times exceeds the timeout. Retries and fallbacks are left out, so it is an upper bound.
+class FailureChances {
+ public:
+  /// `traffic` must outlive it. `timeout` is in seconds.
+  FailureChances(const Traffic& traffic, bool counts_errors, double timeout)
+      : traffic_(traffic), counts_errors_(counts_errors), timeout_(timeout) {}
+
+  /// `operation` is an index of the traffic. A call that closes a cycle does not count.
+  [[nodiscard]] double of(std::size_t operation);
+
+ private:
+  const Traffic& traffic_;
+  bool counts_errors_;
+  double timeout_;
+  std::map<std::size_t, double> known_;
+};
+
+/// The chance that a request waits longer for a core, from the exponential tail of a queue.
+[[nodiscard]] double chance_of_wait(const Exposure& part, double seconds);
+
+}  // namespace napkin

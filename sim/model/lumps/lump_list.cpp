@@ -1,0 +1,124 @@
+#include "sim/model/lumps/lump_list.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace napkin {
+
+namespace {
+
+/// The time of the steps that follow a miss of the cache, and call nobody.
+double own_seconds_after_miss(const Traffic& traffic, const Traffic::Cache& cache) {
+  const std::string name = traffic.plan().common_name(*cache.part);
+  const auto is_its_miss = [&name](const Profile::Lookup& lookup) {
+    return lookup.misses && lookup.call.component == name;
+  };
+  double longest_ns = 0;
+  for (const Traffic::Operation& operation : traffic.operations()) {
+    double sum_ns = 0;
+    for (const auto* const pieces : {&operation.profile->works, &operation.profile->delays}) {
+      for (const Profile::Work& piece : *pieces) {
+        sum_ns += std::ranges::any_of(piece.chance.after, is_its_miss) ? piece.time.mean() : 0;
+      }
+    }
+    longest_ns = std::max(longest_ns, sum_ns);
+  }
+  return longest_ns / 1e9;
+}
+
+}  // namespace
+
+LumpList::LumpList(const Exposures& system, StepsDemands& demands)
+    : system_(system), traffic_(system.traffic()), demands_(demands) {
+  fills_.reserve(traffic_.caches().size());
+  for (const Traffic::Cache& cache : traffic_.caches()) {
+    fills_.push_back(cache.fill_seconds + own_seconds_after_miss(traffic_, cache));
+  }
+}
+
+double LumpList::fill_of(const Traffic::Cache& cache) const {
+  return cache.reads > 0 ? fills_[static_cast<std::size_t>(&cache - traffic_.caches().data())] : 0;
+}
+
+void LumpList::add(const Exposure& part, const Holdback& held, const LumpSource& source) {
+  if (source.rate.per_second <= 0) {
+    return;
+  }
+  if (std::optional<Lump> lump =
+          system_.lump_at(part, held, source.rate.per_second, source.clause)) {
+    lump->is_regular = source.is_regular;
+    lump->may_be_rarer = source.rate.may_be_rarer;
+    lumps_.push_back(std::move(*lump));
+  }
+}
+
+void LumpList::add_work(const Exposure& part, const CoreDemand& work, const LumpSource& source) {
+  const double rest = part.cores - work.at_once;
+  if (part.cores == kUnlimited || part.cores * part.busy < kBusyOfRest * rest) {
+    return;
+  }
+  const double seconds = work.seconds / std::min(work.at_once, part.cores);
+  const double queue = std::max(work.at_once / part.cores, 1.0) * work.piece / (1 - part.busy);
+  add(part, {stall_of(part, seconds).seconds, std::min(seconds, queue)}, source);
+}
+
+void LumpList::add_hold(const Exposure& part,
+                        double seconds,
+                        const LumpSource& source,
+                        double brought) {
+  add(part, {seconds / (1 - std::max(part.busy, 0.5)), seconds, brought}, source);
+}
+
+void LumpList::add_load(const StepsDemand& each, const Passes& passes, const LumpSource& source) {
+  const double at_once = std::min(passes.at_once, passes.count);
+  for (const auto& [part, work] : each.parts) {
+    if (const double seconds = passes.count * work.seconds; seconds > 0) {
+      const double most = std::min(at_once * work.at_once, std::max(seconds / work.piece, 1.0));
+      add_work(system_.all()[part], {seconds, work.piece, most}, source);
+    }
+  }
+  for (const auto& [part, seconds] : each.backlogs) {
+    add_hold(
+        system_.all()[part], passes.count * seconds, source, passes.count * each.requests.at(part));
+  }
+  if (at_once > 1 && 2 * at_once > each.narrowest) {
+    const double units = std::min(at_once, each.narrowest);
+    add(system_.all()[each.limited],
+        {passes.count * passes.seconds / units, at_once * passes.seconds / units},
+        source);
+  }
+}
+
+void LumpList::add_misses(const Traffic::Cache& cache,
+                          double reads,
+                          Passes fills,
+                          const LumpSource& source) {
+  add(system_.of(*cache.part), {reads / cache.reads, fill_of(cache)}, source);
+  fills.seconds = cache.fill_seconds;
+  if (cache.fill_seconds > 0) {
+    add_load(demands_.of(cache.store), fills, source);
+  }
+}
+
+void LumpList::add_passes(const StepsDemand& each, const Passes& passes, const LumpSource& source) {
+  add_load(each, passes, source);
+  for (const Traffic::Cache& cache : traffic_.caches()) {
+    const auto requests = each.requests.find(system_.index_of(*cache.part));
+    if (requests == each.requests.end() || fill_of(cache) <= 0) {
+      continue;
+    }
+    const CacheProfile& profile = *cache.profile;
+    const double servers = system_.of(*cache.part).instances;
+    const double room =
+        servers * profile.capacity / (profile.counts_bytes ? cache.object_bytes : 1);
+    const double objects = cache.contents ? servers * cache.contents->objects : room;
+    const double lost =
+        std::min(passes.count * requests->second - std::max(room - objects, 0.0), objects);
+    if (constexpr double kShareMin = 0.1; lost > kShareMin * objects) {
+      const double at_once = std::max(cache.reads * fill_of(cache), 1.0);
+      add_misses(cache, lost + at_once, {lost, at_once}, source);
+    }
+  }
+}
+
+}  // namespace napkin
