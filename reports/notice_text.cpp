@@ -8,6 +8,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/stats/slow_process.h"
 
 namespace napkin::reports {
 
@@ -44,6 +45,11 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kProvider, "it assumes that the provider of {0} survives the fault"}};
 
+bool is_of_lump(const Notice& notice) {
+  const NoticeValue phase("phase", std::string(to_string(PhaseType::kLump)));
+  return find_in(notice.values, phase) != nullptr;
+}
+
 std::size_t screen_lines(const std::string& sentence) {
   constexpr std::size_t kColumns = 80;
   return 1 + static_cast<std::size_t>(std::ranges::count(wrap(sentence, kColumns, 2), '\n'));
@@ -56,6 +62,9 @@ std::string doubt_clause(const Notices& notices) {
     if (notice.consequence() == Consequence::kDoubt && notice.risk) {
       return notice.risk->effect +
              (notice.endangers.empty() ? "" : ", which could miss " + notice.endangers);
+    }
+    if (notice.consequence() == Consequence::kDoubt && is_of_lump(notice)) {
+      return "the run is too short for the rare events of " + notice.subject;
     }
     if (notice.consequence() == Consequence::kDoubt) {
       const DoubtClause* const clause = find_in(kDoubtClauses, notice.code, &DoubtClause::code);

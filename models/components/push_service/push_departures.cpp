@@ -171,15 +171,17 @@ void PushService::note_missing_recipients(Notices& notices) const {
   };
   const double missing = share_of(pushes_to_nobody_ + pushes_to_assumed_);
   if (pushes_to_assumed_ > pushes_to_nobody_ && missing > kNearlyAll && options_.connected > 0) {
-    notices.add(NoticeCode::kMissingRecipients,
-                name(),
-                worded("{missing_percent:.0f}% of the pushes find nobody, because {service} has "
-                       "{users} users by default, and {connected} of them are connected; write "
-                       "{service}.users, and give the senders the same users",
-                       {{"missing_percent", 100 * missing},
-                        {"service", name()},
-                        {"users", options_.users.count},
-                        {"connected", options_.connected}}));
+    notices.add(
+        NoticeCode::kMissingRecipients,
+        name(),
+        worded(
+            "{missing_percent:.0f}% of the pushes reach no connected user, because "
+            "{service} has {users} users by default, and {connected} of them are connected; write "
+            "{service}.users, and give the senders the same users",
+            {{"missing_percent", 100 * missing},
+             {"service", name()},
+             {"users", options_.users.count},
+             {"connected", options_.connected}}));
   } else if (const double beyond = share_of(pushes_to_nobody_); beyond > kStrayShare) {
     notices.add(NoticeCode::kMissingRecipients,
                 name(),

@@ -197,11 +197,10 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
                                        const Holdback& held,
                                        double per_second,
                                        std::string clause) const {
-  constexpr double kVictimsMin = 20;
   const double piled_up = held.delay * part.requests / part.instances;
   const bool may_fail = 2 * held.delay > part.timeout || 2 * piled_up > part.crowd;
   const double seconds = held.seconds + (may_fail ? reaction_to(part, held.delay) : 0);
-  if (seconds * part.requests + held.brought < kVictimsMin) {
+  if (seconds * part.requests + held.brought < kLumpVictims) {
     return std::nullopt;
   }
   return Lump{.subject = traffic_.plan().common_name(*part.model->part),

@@ -17,6 +17,9 @@ namespace napkin {
 
 inline constexpr double kUnlimited = std::numeric_limits<double>::infinity();
 
+/// An event that harms fewer requests is no lump, because the interval of a run covers it.
+inline constexpr double kLumpVictims = 20;
+
 /// One component in the steady state. Times are in seconds.
 struct Exposure {
   const ComponentModel* model = nullptr;
@@ -63,7 +66,7 @@ class Exposures {
   [[nodiscard]] Exposure behind_line(const Exposure& part) const;
 
   /// Adds the time for which breakers, restarts and retries prolong the harm. Returns nothing if it
-  /// harms so few requests that the interval of a run covers it.
+  /// has fewer than kLumpVictims victims.
   [[nodiscard]] std::optional<Lump> lump_at(const Exposure& part,
                                             const Holdback& held,
                                             double per_second,

@@ -79,10 +79,8 @@ class LumpScale {
       return !is_upper() ? 0 : measure_.quantile ? share * pushed_over(lump) : share * delay_ns / 2;
     }
     if (is_level()) {
-      const double rise = measure_.kind == QuantityKind::kDuration    ? delay_ns
-                          : measure_.info.rule == LevelRule::kBacklog ? lump.piled_up
-                                                                      : 0;
-      return is_upper() && own_.value.value_or(0) + rise > objective_.limit.value ? count : 0;
+      return is_upper() && own_.value.value_or(0) + rise_by(lump) > objective_.limit.value ? count
+                                                                                           : 0;
     }
     if (measure_.kind == QuantityKind::kRatio) {
       return measure_.info.source == MeasureSource::kResource ? (is_upper() ? share : 0) : failing;
@@ -91,6 +89,13 @@ class LumpScale {
       return 0;
     }
     return failing * requests_ * (measure_.info.pooling == Pooling::kTotal ? window : 1);
+  }
+
+  /// A maximum grows with the length of any run. So after the written time, a level has a lump only
+  /// if the event alone takes many requests beyond its limit.
+  [[nodiscard]] bool counts_later(const Lump& lump) const {
+    const double rise = rise_by(lump);
+    return !is_level() || lump.piled_up * (rise - objective_.limit.value) > kLumpVictims * rise;
   }
 
   [[nodiscard]] double share_slower_than(double limit_ns) const {
@@ -110,6 +115,12 @@ class LumpScale {
   [[nodiscard]] bool is_upper() const {
     return symbol_of(objective_.comparison).front() == '<' ||
            measure_.info.direction == Direction::kLowerIsBetter;
+  }
+
+  [[nodiscard]] double rise_by(const Lump& lump) const {
+    return measure_.kind == QuantityKind::kDuration    ? 1e9 * lump.delay_seconds
+           : measure_.info.rule == LevelRule::kBacklog ? lump.piled_up
+                                                       : 0;
   }
 
   /// The share of the harmed requests that exceed the limit of a percentile.
@@ -280,7 +291,10 @@ void add_pending_lumps(const ScenarioPlan& plan, const RunResult& result, SlowPr
     const LumpScale scale(objective, result.expectations.at(index), result);
     LumpSums sums;
     for (const Lump& lump : lumps) {
-      sums[lump.clause].add(lump, scale.harm(lump, lump.per_second * kMonthSeconds, kMonthSeconds));
+      if (scale.counts_later(lump)) {
+        sums[lump.clause].add(lump,
+                              scale.harm(lump, lump.per_second * kMonthSeconds, kMonthSeconds));
+      }
     }
     // The faults of the written run take nothing from the margin of the later time.
     const double beyond = result.steady && objective.measure.quantile

@@ -258,6 +258,22 @@ class UnseenHarm(Lumps):
         self.assertEqual(self.notices(0, HOT_KEY, "run.duration=90s")["later_phase"], "doubt")
         self.assertNotIn("later_phase", self.notices(0, HOT_KEY, "run.duration=90s", "db.read=300ms"))
 
+    def test_a_run_names_a_later_lump_in_its_headline(self):
+        self.assertIn("but the run is too short for the rare events of api.",
+                      self.napkin(0, "run", PAUSES, "run.duration=90s"))
+
+    def test_a_later_peak_of_a_level_counts_only_if_it_delays_many(self):  # the longest job of a month takes 1s
+        jobs = """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: jobs.publish}
+  jobs: {kind: queue, partitions: 8, consumers: [{call: workers.run, workers: 8}]}
+  workers: {kind: service, cores: 4, on: {run: [{work: {p50: 20ms, p99: 100ms}}]}}
+run: {duration: 20s}
+expect: [lag(jobs) < 1s]
+"""
+        self.assertNotIn("later_phase", self.notices(0, jobs))
+        self.assertEqual(self.notices(0, jobs, "workers.on.run[0].work.p99=200ms")["later_phase"], "doubt")
+
     def test_each_wave_of_thinking_users_counts(self):
         exact, jumping = (self.result(1, WAVES, option=option) for option in ("--exact", "--skip-quiet"))
         self.assertAlmostEqual(self.failed(jumping, "view") / self.failed(exact, "view"), 1, delta=0.15)

@@ -87,7 +87,8 @@ TEST(PushService, DoubtsARunWhosePushesFindNobodyBecauseOfTheDefaultUsers) {
   // 10k of 1M users are connected. The share of 99% has a sigma of 0.22%, so 0.5% is 2.2 sigma.
   EXPECT_EQ(
       doubt_about_recipients("connected: 10k").value_or(Notice()).text,
-      "99% of the pushes find nobody, because sockets has 1000000 users by default, and "
+      "99% of the pushes reach no connected user, because sockets has 1000000 users by default, "
+      "and "
       "10000 of them are connected; write sockets.users, and give the senders the same users");
   EXPECT_TRUE(doubt_about_recipients("connected: 10k", "10k"));
   EXPECT_TRUE(doubt_about_recipients("replicas: 2"));  // 100k are connected by default
