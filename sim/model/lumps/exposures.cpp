@@ -116,6 +116,7 @@ Exposure Exposures::behind_line(const Exposure& part) const {
   Exposure wide = part;
   wide.instances = 1;
   wide.spared.clear();
+  wide.detached.clear();
   for (const Exposure& other : all_) {
     if (other.line_bps < kUnlimited) {
       wide.requests = std::max(wide.requests, other.requests);
@@ -125,24 +126,32 @@ Exposure Exposures::behind_line(const Exposure& part) const {
   return wide;
 }
 
-/// An operation is spared if its requests reach neither the part, nor a caller whose slots the
-/// part's requests can fill. Parts on shared machines spare nobody.
-void Exposures::add_spared(Exposure& part) const {
-  if (!part.model->part->machines.empty()) {
-    return;
-  }
+Exposure Exposures::behind_reply(const Exposure& part) const {
+  Exposure outbox = part;
+  outbox.detached = users_apart_from(nullptr, true);
+  outbox.room = part.model->crowd.value_or(kUnlimited);
+  return outbox;
+}
+
+/// The operations whose requests reach neither the part, nor a caller whose slots the part's
+/// requests can fill. Without a part, these are all of them.
+std::vector<std::string> Exposures::users_apart_from(const Exposure* part,
+                                                     bool only_awaited) const {
   const std::vector<Traffic::Operation>& operations = traffic_.operations();
   std::vector<std::vector<std::size_t>> callees(operations.size());
   for (const Traffic::Operation& operation : operations) {
     for (const Traffic::Callee& callee : operation.callees) {
-      callees[traffic_.index_of(operation)].push_back(callee.operation);
+      if (!only_awaited || operation.profile->calls[callee.call].is_awaited) {
+        callees[traffic_.index_of(operation)].push_back(callee.operation);
+      }
     }
   }
   const auto is_held_up = [&](std::size_t operation) {
     const std::size_t index = index_of(*operations[operation].part);
-    return &all_[index] == &part ||
-           (part.callers.contains(index) && shares_slots(*all_[index].model));
+    return part != nullptr && (&all_[index] == part ||
+                               (part->callers.contains(index) && shares_slots(*all_[index].model)));
   };
+  std::vector<std::string> apart;
   std::vector<std::string> harmed;
   for (const Traffic::Source& source : traffic_.sources()) {
     const Profile& users = source.part->plan.profile;
@@ -151,11 +160,26 @@ void Exposures::add_spared(Exposure& part) const {
       std::vector<bool> is_seen(operations.size());
       std::vector<std::size_t> reached;
       add_depth_first(callees, source.callee, is_seen, reached);
-      add_once(std::ranges::any_of(reached, is_held_up) ? harmed : part.spared,
-               users.measured[number]);
+      add_once(std::ranges::any_of(reached, is_held_up) ? harmed : apart, users.measured[number]);
     }
   }
-  std::erase_if(part.spared, [&](const auto& name) { return find_in(harmed, name) != nullptr; });
+  std::erase_if(apart, [&](const auto& name) { return find_in(harmed, name) != nullptr; });
+  return apart;
+}
+
+/// Parts on shared machines spare nobody.
+void Exposures::add_spared(Exposure& part) const {
+  if (part.model->part->machines.empty()) {
+    part.spared = users_apart_from(&part, false);
+    part.detached = users_apart_from(&part, true);
+  }
+  for (const Traffic::Operation& operation : traffic_.operations()) {
+    const std::size_t index = index_of(*operation.part);
+    if (part.callers.contains(index) &&
+        !std::ranges::all_of(operation.profile->calls, &Profile::Call::is_awaited)) {
+      part.room = std::min(part.room, all_[index].model->crowd.value_or(kUnlimited));
+    }
+  }
 }
 
 /// The harm that the system adds once requests have failed after this delay, as in a Holdback.
@@ -200,7 +224,8 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
   const double piled_up = held.delay * part.requests / part.instances;
   const bool may_fail = 2 * held.delay > part.timeout || 2 * piled_up > part.crowd;
   const double seconds = held.seconds + (may_fail ? reaction_to(part, held.delay) : 0);
-  if (seconds * part.requests + held.brought < kLumpVictims) {
+  const double victims = seconds * part.requests + held.brought;
+  if (victims < kLumpVictims) {
     return std::nullopt;
   }
   return Lump{.subject = traffic_.plan().common_name(*part.model->part),
@@ -210,7 +235,7 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
               .delay_seconds = held.delay,
               .piled_up = piled_up + held.brought,
               .may_fail = may_fail,
-              .spared = part.spared};
+              .spared = 2 * victims < part.room ? part.detached : part.spared};
 }
 
 Holdback stall_of(const Exposure& part, double seconds) {

@@ -35,6 +35,10 @@ struct Exposure {
   double attempts = 1;                ///< to which retries without a budget can multiply a request
   double line_bps = kUnlimited;       ///< the narrowest line between their regions
   std::vector<std::string> spared{};  ///< see Lump
+  /// The operations of users that do not wait for it, including those above. They are spared until
+  /// `room` messages wait.
+  std::vector<std::string> detached{};
+  double room = kUnlimited;
 };
 
 /// The requests that an event keeps waiting.
@@ -65,6 +69,9 @@ class Exposures {
   /// The part as the users see it if a line to it is blocked: any of them may need that line.
   [[nodiscard]] Exposure behind_line(const Exposure& part) const;
 
+  /// The same if only the messages that it passes on are held up, as by the consumer of a queue.
+  [[nodiscard]] Exposure behind_reply(const Exposure& part) const;
+
   /// Adds the time for which breakers, restarts and retries prolong the harm. Returns nothing if it
   /// has fewer than kLumpVictims victims.
   [[nodiscard]] std::optional<Lump> lump_at(const Exposure& part,
@@ -77,6 +84,8 @@ class Exposures {
   void add_limits(Exposure& part) const;
   void add_line(Exposure& part) const;
   void add_spared(Exposure& part) const;
+  [[nodiscard]] std::vector<std::string> users_apart_from(const Exposure* part,
+                                                          bool only_awaited) const;
   [[nodiscard]] double reaction_to(const Exposure& part, double delay) const;
 
   const Traffic& traffic_;

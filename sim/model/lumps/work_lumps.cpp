@@ -1,5 +1,6 @@
 // Finds the rare events that bring much work at once, or that hold up an instance.
 #include <algorithm>
+#include <deque>
 #include <functional>
 
 #include "sim/model/lumps/lump_list.h"
@@ -113,6 +114,14 @@ class WorkLumps {
                       *operation.part);
   }
 
+  /// Those who wait while the operation holds a limit during this call.
+  const Exposure* holder_of(const Traffic::Operation& operation, const Traffic::Callee& callee) {
+    const Exposure& part = part_of(operation);
+    return operation.profile->calls[callee.call].is_awaited
+               ? &part
+               : &outboxes_.emplace_back(system_.behind_reply(part));
+  }
+
   /// Finds the operations during which a request holds a lock, a partition or a part of a tight
   /// pool, so that all of their times hold up others.
   void note_holders(const Traffic::Operation& operation, const Exposure* holder) {
@@ -123,7 +132,7 @@ class WorkLumps {
       const bool holds = holds_during(operation, callee);
       if ((holds || (is_new && operation.profile->calls[callee.call].is_awaited)) &&
           holders_[callee.operation] == nullptr) {
-        note_holders(operations_[callee.operation], holds ? &part_of(operation) : own);
+        note_holders(operations_[callee.operation], holds ? holder_of(operation, callee) : own);
       }
     }
   }
@@ -133,13 +142,16 @@ class WorkLumps {
     const Exposure* const holder = holders_[traffic_.index_of(operation)];
     const auto add_all = [&](const std::vector<Profile::Work>& pieces,
                              const std::vector<Frequency>& frequencies,
-                             const std::string& what) {
+                             bool takes_core) {
+      const char* const what =
+          takes_core ? " has a very long piece of work" : " has a very long wait";
       for (std::size_t index = 0; index < std::min(pieces.size(), frequencies.size()); ++index) {
         const auto take = [&](double time_ns, const LumpSource& source) {
           const double seconds = time_ns / 1e9;
           if (holder != nullptr || pieces[index].in_order) {
             list_.add_hold(holder != nullptr ? *holder : part, seconds, source);
-          } else {
+          }
+          if (takes_core && !pieces[index].in_order && holder != &part) {
             list_.add_work(part, {seconds, seconds}, source);
           }
         };
@@ -149,9 +161,9 @@ class WorkLumps {
                          take);
       }
     };
-    add_all(operation.profile->works, operation.works, " has a very long piece of work");
+    add_all(operation.profile->works, operation.works, true);
     if (holder != nullptr) {
-      add_all(operation.profile->delays, operation.delays, " has a very long wait");
+      add_all(operation.profile->delays, operation.delays, false);
     }
   }
 
@@ -160,7 +172,8 @@ class WorkLumps {
     const Exposure& part = part_of(operation);
     const Exposure* holder = holders_[traffic_.index_of(operation)];
     for (const Traffic::Callee& callee : operation.callees) {
-      holder = holder == nullptr && holds_during(operation, callee) ? &part : holder;
+      holder = holder == nullptr && holds_during(operation, callee) ? holder_of(operation, callee)
+                                                                    : holder;
     }
     std::int64_t retries = 1;
     for (const CallModel& call : part.model->calls) {
@@ -368,6 +381,7 @@ class WorkLumps {
   StepRates rates_;
   StepsDemands demands_;
   std::vector<const Exposure*> holders_;  // by operation, see note_holders
+  std::deque<Exposure> outboxes_;         // see holder_of
   std::optional<ResourceForecasts> loads_;
   LumpList list_;
 };

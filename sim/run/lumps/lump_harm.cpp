@@ -288,7 +288,11 @@ void add_pending_lumps(const ScenarioPlan& plan, const RunResult& result, SlowPr
   std::erase_if(lumps, [&](const Lump& one) { return period_of(one) <= result.duration; });
   for (std::size_t index = 0; index < plan.expectations.size() && !lumps.empty(); ++index) {
     const Expectation& objective = plan.expectations[index];
-    const LumpScale scale(objective, result.expectations.at(index), result);
+    const ExpectationResult& own = result.expectations.at(index);
+    if (own.verdict == Verdict::kMissed) {
+      continue;
+    }
+    const LumpScale scale(objective, own, result);
     LumpSums sums;
     for (const Lump& lump : lumps) {
       if (scale.counts_later(lump)) {

@@ -1,5 +1,6 @@
 #include "sim/model/lumps/lumps.h"
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
@@ -111,6 +112,23 @@ TEST(Lumps, ALoopHarmsOthersOnlyIfItTakesTheirCores) {
   ASSERT_EQ(lumps.size(), 1U);
   EXPECT_NEAR(lumps[0].per_second, 1e-3, 1e-9);
   EXPECT_NEAR(lumps[0].harm_seconds, 80.0 / 8 / (1 - 1.08 / 8), 0.01);
+}
+
+TEST(Lumps, AConsumerHarmsThePublishersOnlyIfItsQueueFillsUp) {
+  const auto spares_users = [](const std::string& length) {
+    const std::vector<Lump> lumps = lumps_with(R"(
+  api: {kind: service, on: {get: [{call: jobs.publish}]}}
+  worker:
+    kind: service
+    cores: 1
+    on: {run: [{work: {discrete: {values: [1ms, 30s], weights: [99999, 1]}}}]}
+  jobs: {kind: queue, consumers: [{call: worker.run}], length: )" +
+                                               length + "}");
+    EXPECT_EQ(lumps.size(), 2U);  // of the partition, and of the core
+    return std::ranges::count(lumps, std::vector<std::string>{"get"}, &Lump::spared);
+  };
+  EXPECT_EQ(spares_users("1M"), 2);
+  EXPECT_EQ(spares_users("1000"), 0);
 }
 
 TEST(Lumps, ABreakerOpensAsOftenAsItsFailuresComeInARow) {
