@@ -39,13 +39,15 @@ struct CacheProfile {
   bool counts_bytes = false;
   double copies = 1;
   bool reads_through = false;
-  bool keeps_missing = false;  ///< also that the store does not have a key
+  double missing_seconds = 0;  ///< for which it keeps that the store does not have a key
   bool renews_early = false;
   double write_back_seconds = 0;  ///< the puts of a key in this time become one write to the store
   std::optional<double> hit_ratio{};  ///< if the scenario states it
   bool starts_settled = false;
   double first_objects = 0;   ///< otherwise it starts with the keys below this number
   bool serves_stale = false;  ///< an expired object answers the reads until the new one is there
+  double lease_seconds =
+      0;  ///< for which the reads of a key wait for a caller that fails to put it
 };
 
 /// The contents of a cache after a long time at one load.

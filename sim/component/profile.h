@@ -248,6 +248,7 @@ struct Profile {
     std::vector<Burst> bursts{};
     std::vector<Work> replies{};  ///< those that steps give a size; `time` has their bytes
     double fail_share = 0;        ///< of the requests, which its own steps fail by chance
+    double missing_share = 0;     ///< likewise, but they answer "not found"
     /// A formula decides how long it works or how often it repeats steps.
     bool has_open_amounts = false;
 
@@ -339,6 +340,8 @@ struct Profile {
   double stated_bytes = 0;
   /// The memory that its open connections take on all instances together.
   double connection_bytes = 0;
+  /// The messages that it keeps for its callees before it turns new ones away.
+  double backlog_most = std::numeric_limits<double>::infinity();
   bool has_connections = false;  ///< those of devices end at it
   /// It closes a connection that passes through it, and has carried nothing for this time.
   std::optional<Duration> quiet_timeout{};

@@ -238,7 +238,7 @@ class CacheBalancer {
     }
     if (cache.profile->reads_through) {
       use.add(&BandDemand::fills, keys, per_second);
-      lacking_[&cache] = cache.profile->keeps_missing ? std::nullopt : flows_.lacking(called);
+      lacking_[&cache] = cache.profile->missing_seconds > 0 ? std::nullopt : flows_.lacking(called);
     }
   }
 

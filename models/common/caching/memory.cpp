@@ -87,7 +87,7 @@ CacheProfile cache_profile_of(const CacheMemoryKeys& keys) {
                     .renews_on_read = keys.renew_on_read},
           .capacity = static_cast<double>(keys.memory.value_or(keys.capacity)),
           .counts_bytes = keys.memory.has_value(),
-          .keeps_missing = keys.missing_ttl.has_value()};
+          .missing_seconds = to_seconds(keys.missing_ttl.value_or(Duration::zero()))};
 }
 
 void report_fill(std::string name,

@@ -5,6 +5,40 @@
 // In the namespace of the struct, which belongs to the algorithms, so that the compiler finds it.
 namespace napkin::algorithms {
 
+namespace {
+
+void declare_waits(Declaration<RetrySchedule::Options>& keys) {
+  keys.duration("base", &RetrySchedule::Options::base)
+      .otherwise("100ms")
+      .help("wait before the first retry")
+      .setting()
+      .more("failures", "a retry comes later")
+      .less("failures", "retries come in a burst")
+      .usual("1ms", "1min")
+      .role(KeyRole::kRetryWait);
+  keys.duration("increment", &RetrySchedule::Options::increment)
+      .otherwise("100ms")
+      .acts_with("backoff", {"incremental"})
+      .help("with incremental: added to the wait after each retry")
+      .setting()
+      .role(KeyRole::kRetryWait);
+  keys.number("multiplier", &RetrySchedule::Options::multiplier)
+      .at_least(1)
+      .otherwise("2")
+      .acts_with("backoff", {"exponential"})
+      .help("with exponential: factor between one wait and the next")
+      .setting()
+      .usual("1", "10");
+  keys.duration("cap", &RetrySchedule::Options::cap)
+      .otherwise("20s")
+      .help("the longest wait")
+      .setting()
+      .usual("10ms", "1h")
+      .role(KeyRole::kRetryWait);
+}
+
+}  // namespace
+
 void declare(Declaration<RetrySchedule::Options>& keys) {
   keys.about("How a failed call is retried");
   keys.choice<Backoff>("backoff",
@@ -38,33 +72,7 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
       .more("failures", "retries add load in an overload")
       .usual("", "10k")
       .lumps(Lumping::kSteady);
-  keys.duration("base", &RetrySchedule::Options::base)
-      .otherwise("100ms")
-      .help("wait before the first retry")
-      .setting()
-      .more("failures", "a retry comes later")
-      .less("failures", "retries come in a burst")
-      .usual("1ms", "1min")
-      .role(KeyRole::kRetryWait);
-  keys.duration("increment", &RetrySchedule::Options::increment)
-      .otherwise("100ms")
-      .acts_with("backoff", {"incremental"})
-      .help("with incremental: added to the wait after each retry")
-      .setting()
-      .role(KeyRole::kRetryWait);
-  keys.number("multiplier", &RetrySchedule::Options::multiplier)
-      .at_least(1)
-      .otherwise("2")
-      .acts_with("backoff", {"exponential"})
-      .help("with exponential: factor between one wait and the next")
-      .setting()
-      .usual("1", "10");
-  keys.duration("cap", &RetrySchedule::Options::cap)
-      .otherwise("20s")
-      .help("the longest wait")
-      .setting()
-      .usual("10ms", "1h")
-      .role(KeyRole::kRetryWait);
+  declare_waits(keys);
   keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
     if (options.cap < options.base) {
       places.out_of_bounds("cap", "cap is less than base", "make cap at least base");

@@ -377,7 +377,11 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
   if (step.wait && step.wait->law) {
     sum.delays.push_back(reach.piece(*step.wait->law));
   }
-  sum.fail_share += step.fail ? reach.times : 0;
+  if (const Status result =
+          step.fail.value_or(step.finish.value_or(step.respond.value_or(Status::kOk)));
+      result != Status::kOk) {
+    (result == Status::kNotFound ? sum.missing_share : sum.fail_share) += reach.times;
+  }
   if (step.respond || step.finish) {
     add_reply(step, reach, sum);
   }

@@ -45,6 +45,7 @@ CacheProfile cache_profile_of(const CacheOptions& options) {
   cache.reads_through = options.behind.has_value();
   cache.renews_early = options.renew_early;
   cache.serves_stale = options.stale_for.has_value();
+  cache.lease_seconds = options.behind ? 0 : to_seconds(options.lease.value_or(0s));
   cache.write_back_seconds =
       options.behind ? to_seconds(options.behind->write_back.value_or(0s)) : 0;
   cache.hit_ratio = options.hit_ratio;

@@ -131,6 +131,21 @@ void declare_user_network(Declaration<Clients::Options>& keys) {
       .more();
 }
 
+void declare_request_keys(Declaration<Clients::Options>& keys) {
+  using Options = Clients::Options;
+  keys.law("key", &Options::key, QuantityKind::kCount)
+      .scales_as(Scaling::kKeyRange)
+      .help("key of the request; default: the user id")
+      .given()
+      .lumps(Lumping::kSteady);
+  keys.ratio("new_keys", &Options::new_keys)
+      .help(
+          "share of the requests whose key is requested for the first time, so no cache has it; "
+          "default: none, and a doubt if the verdict depends on that")
+      .given()
+      .lumps(Lumping::kSteady);
+}
+
 }  // namespace
 
 void declare(Declaration<Clients::Options>& keys) {
@@ -143,17 +158,7 @@ void declare(Declaration<Clients::Options>& keys) {
       .help("kinds of requests, with their shares");
   keys.object("arrivals", &Options::arrivals)
       .help("open loop: requests arrive independently of earlier replies");
-  keys.law("key", &Options::key, QuantityKind::kCount)
-      .scales_as(Scaling::kKeyRange)
-      .help("key of the request; default: the user id")
-      .given()
-      .lumps(Lumping::kSteady);
-  keys.ratio("new_keys", &Options::new_keys)
-      .help(
-          "share of the requests whose key is requested for the first time, so no cache has it; "
-          "default: none, and a doubt if the verdict depends on that")
-      .given()
-      .lumps(Lumping::kSteady);
+  declare_request_keys(keys);
   declare_closed_loop(keys);
   keys.count("users", &Options::users)
       .scales_as(Scaling::kAmount)

@@ -102,6 +102,7 @@ Profile MessageQueue::profile(const Options& options) {
   }
   profile.instances = "nodes";
   profile.has_members = true;
+  profile.backlog_most = static_cast<double>(options.length);
   profile.plan_move = std::bind_front(planned_move, options);
   profile.settings.push_back(copy_rate_setting());
   profile.settings.push_back({"send_rate", QuantityKind::kBandwidth});

@@ -107,19 +107,8 @@ void check_handshake(const PushService::Options& options, const KeyPlaces& place
   }
 }
 
-}  // namespace
-
-void declare(Declaration<PushService::Options>& keys) {
+void declare_delivery(Declaration<PushService::Options>& keys) {
   using Options = PushService::Options;
-  keys.about("Servers with a persistent connection to each online user");
-  keys.count("replicas", &Options::replicas)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(1000)
-      .otherwise("1")
-      .help("servers")
-      .capacity("busy fault");
-  declare_push_users(keys);
   keys.key("deliver", &Options::deliver, values::call_reference())
       .required()
       .help("operation that receives the messages, such as phones.deliver");
@@ -147,6 +136,22 @@ void declare(Declaration<PushService::Options>& keys) {
       .help("CPU time to push one message")
       .given()
       .lumps(Lumping::kTime);
+}
+
+}  // namespace
+
+void declare(Declaration<PushService::Options>& keys) {
+  using Options = PushService::Options;
+  keys.about("Servers with a persistent connection to each online user");
+  keys.count("replicas", &Options::replicas)
+      .scales_as(Scaling::kInstances)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .help("servers")
+      .capacity("busy fault");
+  declare_push_users(keys);
+  declare_delivery(keys);
   declare_connecting(keys);
   declare_send_buffer(keys);
   keys.law("start_up", &Options::start_up)

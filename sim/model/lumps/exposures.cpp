@@ -129,7 +129,6 @@ Exposure Exposures::behind_line(const Exposure& part) const {
 Exposure Exposures::behind_reply(const Exposure& part) const {
   Exposure outbox = part;
   outbox.detached = users_apart_from(nullptr, true);
-  outbox.room = part.model->crowd.value_or(kUnlimited);
   return outbox;
 }
 
@@ -173,12 +172,8 @@ void Exposures::add_spared(Exposure& part) const {
     part.spared = users_apart_from(&part, false);
     part.detached = users_apart_from(&part, true);
   }
-  for (const Traffic::Operation& operation : traffic_.operations()) {
-    const std::size_t index = index_of(*operation.part);
-    if (part.callers.contains(index) &&
-        !std::ranges::all_of(operation.profile->calls, &Profile::Call::is_awaited)) {
-      part.room = std::min(part.room, all_[index].model->crowd.value_or(kUnlimited));
-    }
+  for (const std::size_t index : part.callers) {
+    part.room = std::min(part.room, all_[index].model->profile().backlog_most);
   }
 }
 
@@ -222,7 +217,7 @@ std::optional<Lump> Exposures::lump_at(const Exposure& part,
                                        double per_second,
                                        std::string clause) const {
   const double piled_up = held.delay * part.requests / part.instances;
-  const bool may_fail = 2 * held.delay > part.timeout || 2 * piled_up > part.crowd;
+  const bool may_fail = held.rejects || 2 * held.delay > part.timeout || 2 * piled_up > part.crowd;
   const double seconds = held.seconds + (may_fail ? reaction_to(part, held.delay) : 0);
   const double victims = seconds * part.requests + held.brought;
   if (victims < kLumpVictims) {

@@ -45,7 +45,8 @@ struct Exposure {
 struct Holdback {
   double seconds = 0;  ///< as Lump::harm_seconds
   double delay = 0;
-  double brought = 0;  ///< the messages of the event itself that wait
+  double brought = 0;    ///< the messages of the event itself that wait
+  bool rejects = false;  ///< they fail at once, however short the delay is
 };
 
 class Exposures {

@@ -1,6 +1,7 @@
 #include "sim/model/lumps/failure_chances.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "sim/random/math.h"
 
@@ -28,6 +29,17 @@ double FailureChances::of(std::size_t operation) {
     }
   }
   return known_[operation] = std::min(sum, 1.0);
+}
+
+double chance_of_count(double count, double mean) {
+  constexpr double kTwoPi = 6.283185307179586;
+  return mean <= 0 ? 0
+                   : math::exp(count * math::log(mean / count) + count - mean) /
+                         std::sqrt(kTwoPi * count);
+}
+
+double chance_of_at_least(double count, double mean) {
+  return mean >= count ? 1 : std::min(chance_of_count(count, mean) / (1 - mean / (count + 1)), 1.0);
 }
 
 double chance_of_wait(const Exposure& part, double seconds) {

@@ -25,6 +25,13 @@ class FailureChances {
   std::map<std::size_t, double> known_;
 };
 
+/// The chance that a Poisson variable has exactly this count, by the formula of Stirling.
+/// Requires: count >= 1.
+[[nodiscard]] double chance_of_count(double count, double mean);
+
+/// An upper bound for the chance of this count or a higher one.
+[[nodiscard]] double chance_of_at_least(double count, double mean);
+
 /// The chance that a request waits longer for a core, from the exponential tail of a queue.
 [[nodiscard]] double chance_of_wait(const Exposure& part, double seconds);
 

@@ -1,7 +1,12 @@
 #include "sim/model/lumps/lump_list.h"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
+#include <utility>
+
+#include "sim/model/lumps/failure_chances.h"
+#include "sim/model/lumps/lumps.h"
 
 namespace napkin {
 
@@ -24,6 +29,16 @@ double own_seconds_after_miss(const Traffic& traffic, const Traffic::Cache& cach
     longest_ns = std::max(longest_ns, sum_ns);
   }
   return longest_ns / 1e9;
+}
+
+/// True for periodic jobs that meet in each of the longer period, or never. A stretch has whole
+/// periods, so it shows which.
+bool keep_step(double period, double other) {
+  if (period <= 0 || other <= 0) {
+    return false;
+  }
+  const double times = std::max(period, other) / std::min(period, other);
+  return std::abs(times - std::round(times)) < 1e-7;
 }
 
 }  // namespace
@@ -54,12 +69,65 @@ void LumpList::add(const Exposure& part, const Holdback& held, const LumpSource&
 
 void LumpList::add_work(const Exposure& part, const CoreDemand& work, const LumpSource& source) {
   const double rest = part.cores - work.at_once;
-  if (part.cores == kUnlimited || part.cores * part.busy < kBusyOfRest * rest) {
+  if (part.cores == kUnlimited) {
+    return;
+  }
+  if (part.cores * part.busy < kBusyOfRest * rest) {
+    if (work.seconds / work.at_once * part.requests >= kLumpVictims) {
+      partial_.push_back({&part, work, source});
+    }
     return;
   }
   const double seconds = work.seconds / std::min(work.at_once, part.cores);
   const double queue = std::max(work.at_once / part.cores, 1.0) * work.piece / (1 - part.busy);
   add(part, {stall_of(part, seconds).seconds, std::min(seconds, queue)}, source);
+}
+
+/// Other long work may take the remaining cores meanwhile.
+void LumpList::add_overlap(const PartialWork& own) {
+  const Exposure& part = *own.part;
+  double taken = 0;   // the mean number of cores that all long work has
+  double others = 0;  // the mean number of those in progress that this one may meet
+  double widest = 1;
+  StepRate rate = own.source.rate;
+  for (const PartialWork& other : partial_) {
+    const StepRate& theirs = other.source.rate;
+    const double each = other.part == &part ? theirs.per_second / part.instances : 0;
+    taken += each * other.work.seconds;
+    if (each > 0 && !keep_step(rate.period, theirs.period)) {
+      others += each * other.seconds();
+      widest = std::max(widest, other.work.at_once);
+      // Jobs that drift apart meet many times in a row, and then not for long.
+      rate.may_be_rarer = rate.may_be_rarer || (rate.period > 0 && theirs.period > 0);
+    }
+  }
+  const double needed = std::max(part.cores * part.busy - taken, 0.0) / kBusyOfRest;
+  const double count = std::max(std::ceil((part.cores - own.work.at_once - needed) / widest), 1.0);
+  rate = rate.times(chance_of_at_least(count, others));
+  if (rate.per_second >= kMonthly) {
+    add(part,
+        stall_of(part, own.seconds() / (count + 1)),
+        {own.source.clause + " while others take the remaining cores", rate});
+  }
+}
+
+/// So many requests at once may use up the allowance that the others need.
+void LumpList::add_quotas(const Exposure& part, double requests, const LumpSource& source) {
+  for (const Profile::Limit& limit : part.model->profile().limits) {
+    const double saved = to_seconds(limit.saves_for);
+    const double used = requests * limit.each / 1e9;
+    if (limit.quota > 0 && used > saved * (1 - part.requests * limit.each / 1e9)) {
+      const double seconds = std::max(saved, used);
+      add(part, {.seconds = seconds, .delay = seconds, .rejects = true}, source);
+    }
+  }
+}
+
+std::vector<Lump> LumpList::all() && {
+  for (const PartialWork& one : partial_) {
+    add_overlap(one);
+  }
+  return std::move(lumps_);
 }
 
 void LumpList::add_hold(const Exposure& part,
@@ -102,6 +170,9 @@ void LumpList::add_misses(const Traffic::Cache& cache,
 
 void LumpList::add_passes(const StepsDemand& each, const Passes& passes, const LumpSource& source) {
   add_load(each, passes, source);
+  for (const auto& [part, requests] : each.requests) {
+    add_quotas(system_.all()[part], passes.count * requests, source);
+  }
   for (const Traffic::Cache& cache : traffic_.caches()) {
     const auto requests = each.requests.find(system_.index_of(*cache.part));
     if (requests == each.requests.end() || fill_of(cache) <= 0) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "sim/model/lumps/exposures.h"
@@ -35,7 +34,7 @@ class LumpList {
 
   void add(const Exposure& part, const Holdback& held, const LumpSource& source);
 
-  /// Work that leaves enough cores to the other requests is no lump.
+  /// Work that leaves enough cores to the other requests is a lump only together with others.
   void add_work(const Exposure& part, const CoreDemand& work, const LumpSource& source);
 
   /// All instances may share the lock, and it may be as busy as their cores or half busy.
@@ -53,15 +52,27 @@ class LumpList {
   /// The time from a miss until its request goes on.
   [[nodiscard]] double fill_of(const Traffic::Cache& cache) const;
 
-  [[nodiscard]] std::vector<Lump> all() && { return std::move(lumps_); }
+  [[nodiscard]] std::vector<Lump> all() &&;
 
  private:
+  /// Long work that takes only some of the cores of an instance.
+  struct PartialWork {
+    const Exposure* part;
+    CoreDemand work;
+    LumpSource source;
+
+    [[nodiscard]] double seconds() const { return work.seconds / work.at_once; }
+  };
+
+  void add_overlap(const PartialWork& own);
+  void add_quotas(const Exposure& part, double requests, const LumpSource& source);
   void add_load(const StepsDemand& each, const Passes& passes, const LumpSource& source);
 
   const Exposures& system_;
   const Traffic& traffic_;
   StepsDemands& demands_;
   std::vector<double> fills_;  // by cache, see fill_of
+  std::vector<PartialWork> partial_;
   std::vector<Lump> lumps_;
 };
 

@@ -29,7 +29,7 @@ struct SeenService {
   std::map<std::string, SeenCalls> components{};
 };
 
-/// The tails of times and sizes, loops, pauses, batches of arrivals and hot keys that expire.
+/// The tails of times and sizes, loops, pauses, batches of arrivals, and the keys of caches.
 [[nodiscard]] std::vector<Lump> lumps_of_work(const Exposures& system);
 
 /// The breakers, checks and memory limits that chance can set off.

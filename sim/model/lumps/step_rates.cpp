@@ -1,7 +1,7 @@
 #include "sim/model/lumps/step_rates.h"
 
+#include <algorithm>
 #include <map>
-#include <ranges>
 
 #include "sim/model/lumps/failure_chances.h"
 
@@ -25,13 +25,24 @@ StepRates::StepRates(const Exposures& system) : system_(system) {
       callees[traffic.index_of(operation)].push_back(callee.operation);
     }
   }
+  std::vector<int> sources(operations.size());
+  for (const Traffic::Source& source : traffic.sources()) {
+    std::vector<bool> is_reached(operations.size());
+    std::vector<std::size_t> reached;
+    add_depth_first(callees, source.callee, is_reached, reached);
+    const bool is_job = source.profile->is_regular && source.per_second > 0;
+    for (const std::size_t index : reached) {
+      requests_[index].period = ++sources[index] == 1 && is_job ? 1 / source.per_second : 0;
+    }
+  }
   std::vector<bool> is_seen(operations.size());
   std::vector<std::size_t> order;
   for (const Traffic::Source& source : traffic.sources()) {
     add_depth_first(callees, source.callee, is_seen, order);
   }
   // Only an operation that has no usual requests gets those of the rare calls.
-  for (const std::size_t index : order | std::views::reverse) {
+  std::ranges::reverse(order);
+  for (const std::size_t index : order) {
     const Traffic::Operation& operation = operations[index];
     for (const Traffic::Callee& callee : operation.callees) {
       if (operations[callee.operation].requests == 0) {

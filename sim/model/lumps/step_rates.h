@@ -12,8 +12,11 @@ namespace napkin {
 struct StepRate {
   double per_second = 0;
   bool may_be_rarer = false;
+  double period = 0;  ///< in seconds, if only one periodic job causes these steps
 
-  [[nodiscard]] StepRate times(double factor) const { return {per_second * factor, may_be_rarer}; }
+  [[nodiscard]] StepRate times(double factor) const {
+    return {per_second * factor, may_be_rarer, period};
+  }
 };
 
 class StepRates {
@@ -35,7 +38,7 @@ class StepRates {
       return of(operation).times(steady);
     }
     const StepRate reached = piece.chance.is_rare ? failures_in(operation) : of(operation);
-    return {reached.per_second * piece.written_times, true};
+    return {reached.per_second * piece.written_times, true, reached.period};
   }
 
   /// The failed calls of an operation.

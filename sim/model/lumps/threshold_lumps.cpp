@@ -10,14 +10,6 @@ namespace napkin {
 
 namespace {
 
-/// The chance of exactly this count, by the formula of Stirling. Requires: count >= 1.
-double chance_of_count(double count, double mean) {
-  constexpr double kTwoPi = 6.283185307179586;
-  return mean <= 0 ? 0
-                   : math::exp(count * math::log(mean / count) + count - mean) /
-                         std::sqrt(kTwoPi * count);
-}
-
 /// The chance that a call is the failure with which this share of so many calls has failed.
 double chance_of_share(double share, double calls, double each) {
   const double count = std::max(std::ceil(share * calls), 1.0);

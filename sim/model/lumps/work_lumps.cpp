@@ -1,8 +1,13 @@
 // Finds the rare events that bring much work at once, or that hold up an instance.
 #include <algorithm>
+#include <cmath>
 #include <deque>
 #include <functional>
 
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/model/lumps/cache_lumps.h"
+#include "sim/model/lumps/failure_chances.h"
 #include "sim/model/lumps/lump_list.h"
 #include "sim/model/lumps/lumps.h"
 #include "sim/model/lumps/step_rates.h"
@@ -46,6 +51,28 @@ bool has_long_tail(const Fact<Law>& amount) {
   return amount.value.quantile(1 - 1e-7) > kTimes * amount.value.quantile(0.999);
 }
 
+/// The mean length of the work and the waits that are in progress at a moment, in seconds. A long
+/// one is so for longer, and counts more.
+double time_in_progress(const Traffic& traffic, const ScenarioPlan::Part& part) {
+  Fraction length;
+  for (const Traffic::Operation& operation : traffic.operations_of(part)) {
+    const auto add = [&](const std::vector<Profile::Work>& pieces,
+                         const std::vector<Frequency>& frequencies) {
+      for (std::size_t index = 0; index < std::min(pieces.size(), frequencies.size()); ++index) {
+        const Law& time = pieces[index].time;
+        const double held = operation.requests * frequencies[index].times * time.mean();
+        if (held > 0 && std::isfinite(held)) {
+          const double mean_ns = time.mean() + time.variance() / time.mean();
+          length += {held * std::min(mean_ns, time.quantile(1 - 1e-9)) / 1e9, held};
+        }
+      }
+    };
+    add(operation.profile->works, operation.works);
+    add(operation.profile->delays, operation.delays);
+  }
+  return length.value();
+}
+
 class WorkLumps {
  public:
   explicit WorkLumps(const Exposures& system)
@@ -77,9 +104,10 @@ class WorkLumps {
     }
     for (const Exposure& part : system_.all()) {
       add_stalls(part);
+      add_slots(part);
     }
     for (const Traffic::Cache& cache : traffic_.caches()) {
-      add_hot_keys(cache);
+      add_cache_lumps(system_, rates_, cache, list_);
     }
     return std::move(list_).all();
   }
@@ -93,16 +121,20 @@ class WorkLumps {
     return traffic_.plan().common_name(*operation.part) + "." + operation.profile->name;
   }
 
+  const ResourceForecasts& loads() {
+    if (!loads_) {
+      loads_ = steady_loads(traffic_);
+    }
+    return *loads_;
+  }
+
   /// True if a limit of the part with so many units is too busy to do without one of them.
   bool needs_each(double units, const ScenarioPlan::Part& part) {
     constexpr double kUnitsMax = 8;  // more have room, unless they are so full that no run skips
     if (units <= 1 || units > kUnitsMax) {
       return units <= 1;
     }
-    if (!loads_) {
-      loads_ = steady_loads(traffic_);
-    }
-    return std::ranges::any_of(loads_->known, [&](const ResourceForecast& one) {
+    return std::ranges::any_of(loads().known, [&](const ResourceForecast& one) {
       return one.part == &part && !one.servers && units * one.busy() >= kBusyOfRest * (units - 1);
     });
   }
@@ -182,7 +214,8 @@ class WorkLumps {
     if (holder != nullptr) {
       list_.add_hold(*holder,
                      static_cast<double>(retries) * to_seconds(part.model->retry_wait),
-                     {name_of(operation) + " holds up others while it waits for a retry",
+                     {"a failed call of " + traffic_.plan().common_name(*operation.part) +
+                          " holds up others until its retry",
                       rates_.failures_in(operation)});
     }
   }
@@ -345,32 +378,34 @@ class WorkLumps {
     }
   }
 
-  /// The reads of a popular key wait while it is loaded again. Without a lease, each of them also
-  /// asks the store.
-  void add_hot_keys(const Traffic::Cache& cache) {
-    if (!cache.contents || list_.fill_of(cache) <= 0) {
+  /// Rare waits that last for very long gather in the slots of a limit. A jump does not age them.
+  void add_slots(const Exposure& part) {
+    constexpr double kLongSeconds = 30;  // the stretches wait for shorter ones
+    double timeout = 0;
+    for (const CallModel& call : part.model->calls) {
+      timeout = std::max(timeout, call.timeout ? to_seconds(call.timeout->value) : kUnlimited);
+    }
+    double seconds = 0;
+    for (const Exposure& other : system_.all()) {
+      if (other.callers.contains(system_.index_of(*part.model->part))) {
+        const double own = time_in_progress(traffic_, *other.model->part);
+        seconds = std::max(seconds, &other == &part ? own : std::min(own, timeout));
+      }
+    }
+    if (seconds < kLongSeconds) {
       return;
     }
-    const CacheProfile& profile = *cache.profile;
-    const CacheRules& rules = profile.rules;
-    const bool expires = rules.ttl_seconds > 0 && !rules.renews_on_read && !profile.renews_early &&
-                         !profile.serves_stale;
-    const std::string key = "a hot key of " + cache.common_name(traffic_.plan());
-    for (const SettledCache::Band& band : cache.contents->bands) {
-      const double waiting = band.uses * list_.fill_of(cache);
-      if (waiting <= 1) {
+    for (const ResourceForecast& one : loads().known) {
+      if (one.part != part.model->part || one.servers) {
         continue;
       }
-      const double keys =
-          band.keys * (profile.name.empty() ? 1 : system_.of(*cache.part).instances);
-      const double fills = rules.merges_misses ? 1 : waiting;
-      if (keys * band.deletes >= kMonthly) {
-        list_.add_misses(
-            cache, waiting, {fills, fills}, {key + " is deleted", {keys * band.deletes}});
-      }
-      if (expires && keys / rules.ttl_seconds >= kMonthly) {
-        list_.add_misses(
-            cache, waiting, {fills, fills}, {key + " expires", {keys / rules.ttl_seconds}, true});
+      const auto* const limit =
+          find_in(one.part->plan.profile.limits, one.resource, &Profile::Limit::name);
+      const double units =
+          one.capacity / (limit == nullptr || limit->is_of_instance ? part.instances : 1);
+      if (const double rate = chance_of_at_least(units, one.load * units) / seconds;
+          units > 1 && rate >= kMonthly) {
+        list_.add(part, {seconds, seconds}, {"very long requests fill " + one.name, {rate}});
       }
     }
   }

@@ -206,18 +206,18 @@ void SlowStates::limit_by_cache(std::size_t index,
     return;
   }
   const std::string name = first.common_name(plan_);
+  const std::string remedy = is_settled ? "" : "write warm: settled";
   if (ttl > 0s && (hit || !is_settled) && add_saturating(hit.value_or(Time{0}), ttl) <= end) {
-    limit.need_period(
-        ttl, "the objects of " + name + " may expire in waves", "write warm: settled");
+    limit.need_period(ttl, "the objects of " + name + " may expire in waves", remedy);
     if (world_.horizon() - limit.stretch() <
         world_.calendar().instant_of(hit.value_or(Time{0})) + ttl / 2) {
-      limit.refuse("the objects of " + name + " may expire in waves", "write warm: settled");
+      limit.refuse("the objects of " + name + " may expire in waves", remedy);
     }
   }
   const std::string reason = name + " is not in its steady state";
   const double more = std::min(kMissesNeeded / std::max(stretch.reads * stretch.miss_share, 1.0),
                                kReadsEnough / stretch.reads);
-  limit.need(times(limit.stretch(), more), reason, "write warm: settled");
+  limit.need(times(limit.stretch(), more), reason, remedy);
   const double error =
       kError * steady.miss_share + 2 * std::sqrt(steady.miss_share / stretch.reads) + harm_min_;
   const bool is_known = profile.hit_ratio || (steady.is_known() && steady.bound.is_exact());
@@ -228,7 +228,7 @@ void SlowStates::limit_by_cache(std::size_t index,
       (profile.hit_ratio || stretch.growth_share > kGrowthMax * stretch.miss_share ||
        (is_known && !hit));
   if (may_fade || may_fill) {
-    limit.refuse(reason, "write warm: settled");
+    limit.refuse(reason, remedy);
   }
 }
 

@@ -65,7 +65,7 @@ components:
   index: {kind: service, on: {find: [{branch: [{share: 0.004%, steps: [{fail: overloaded}]}, {share: 99.996%}]}]}}
 expect: [error_rate(view) < 0.5%]
 """,
-    "api.pay holds up others while it waits for a retry": """
+    "a failed call of api holds up others until its retry": """
 components:
   users: {kind: clients, arrivals: {poisson: 20/s}, calls: api.pay}
   api:
@@ -89,7 +89,7 @@ components:
   sender: {kind: service, on: {send: [{wait: 40ms}]}}
 expect: [lag(mail) < 20s]
 """,
-    "holds up others while it waits for a retry": """
+    "a failed call of jobs holds up others until its retry": """
 components:
   users: {kind: clients, arrivals: {poisson: 20/s}, calls: jobs.publish}
   jobs: {kind: queue, partitions: 1, consumers: [{call: worker.run, in_order: true, retry_delay: 1min}]}
