@@ -21,6 +21,12 @@ std::optional<algorithms::FillLeases> make_leases(const CacheOptions& options) {
              : std::nullopt;
 }
 
+/// When a waiting read tries to take a lease that has expired. The newest one comes first, by a few
+/// microseconds: the callers of old ones may have given up, and would never put the value.
+Time next_claim(Time arrival, Time expiry) {
+  return add_saturating(expiry, (expiry - arrival) / 1'000'000);
+}
+
 }  // namespace
 
 CacheServer::CacheServer(Host& host,
@@ -235,13 +241,15 @@ Task<Reply> CacheServer::get(const Request& request) {
 /// Reads the store, or returns "not found" so that the caller reads it. With leases, one request at
 /// a time does this, and the others wait for its value, at most until their deadlines.
 Task<Reply> CacheServer::get_missing(const Request& request, bool may_wait) {
+  const Time arrival = now();
   Lease lease;
   while (leases_ && !(lease = leases_->on_miss(request.key, now())) && may_wait) {
     if (const CachedObject* const stale = options_.error_ttl ? nullptr : find_stale(request.key)) {
       co_return reply_with(*stale);
     }
     const Time since = now();
-    const Time end = std::min(leases_->ends_at(request.key, since), request.deadline);
+    const Time expiry = leases_->ends_at(request.key, since);
+    const Time end = std::min(reader_ ? expiry : next_claim(arrival, expiry), request.deadline);
     co_await waiting_.wait(request.key, host().tasks(), end);
     host().note_wait(
         request.trace, reader_ ? *reader_->target().component : *host().owner(), since);

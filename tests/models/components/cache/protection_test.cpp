@@ -41,6 +41,23 @@ TEST(CacheProtection, AnEarlyRenewalLetsNobodyWait) {
   EXPECT_EQ(latency.count() - latency.count_at_or_below(1'000'000), 101) << "only at the start";
 }
 
+TEST(CacheProtection, AnExpiredLeaseGoesToAReaderWhoStillWaits) {
+  // The first load fails. The reads give up after 1s, long before its lease ends at about 5s.
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {every: 100ms}, key: 1, calls: web.view}
+  web:
+    kind: service
+    on:
+      view:
+        - call: cache.get
+          not_found: [{branch: [{when: now < 1s, steps: [{fail: unavailable}]}, {steps: [{call: cache.put}]}]}]
+  cache: {kind: cache, lease: 5s}
+run: {duration: 20s}
+)");
+  EXPECT_GE(outcome.completed("view"), 150);  // all from then on
+}
+
 TEST(CacheProtection, TheNextReaderGetsTheLeaseOfOneWhoIsGone) {
   // No reader puts a value, so each reader blocks the others until its lease ends.
   const Outcome outcome = run(R"(
