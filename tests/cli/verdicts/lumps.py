@@ -155,6 +155,57 @@ components:
 expect: [p99(view) < 100ms]
 """,
 }
+# Here two things must meet, or a part keeps the result of a mishap.
+LASTING = {
+    "while others take the remaining cores": """
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: web.view}
+  a: {kind: clients, arrivals: {every: 60s}, calls: web.a, timeout: 1min}
+  b: {kind: clients, arrivals: {every: 60.3s}, calls: web.b, timeout: 1min}
+  web: {kind: service, cores: 2, on: {view: [{work: 2ms}], a: [{work: 6s}], b: [{wait: 15s}, {work: 6s}]}}
+expect: [error_rate(view) < 0.2%]
+""",
+    "web.requests": """
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: web.view}
+  web:
+    kind: service
+    requests: 6
+    on: {view: [{wait: {discrete: {values: [5ms, 24h], weights: [10000, 1]}}}]}
+expect: [error_rate(view) < 1%]
+""",
+    "a failed load keeps a lease of cache": """
+components:
+  users: {kind: clients, arrivals: {poisson: 8/s}, key: 1, calls: web.view}
+  web:
+    kind: service
+    on: {view: [{call: cache.get, not_found: [{call: api.get}, {call: cache.put}]}]}
+  cache: {kind: cache, ttl: 2min, lease: 2min, warm: settled}
+  api: {kind: service, on: {get: [{branch: [{share: 5%, steps: [{fail: unavailable}]}, {share: 95%}]}]}}
+expect: [error_rate(view) < 0.3%]
+""",
+    'cache keeps a chance "not found" for a hot key': """
+components:
+  users: {kind: clients, arrivals: {poisson: 8/s}, key: 1, calls: web.view}
+  web: {kind: service, on: {view: [{call: cache.get, not_found: [{fail: unavailable}]}]}}
+  cache: {kind: cache, ttl: 5s, missing_ttl: 10min, behind: {call: api.get}}
+  api: {kind: service, on: {get: [{branch: [{share: 0.1%, steps: [{return: not_found}]}, {share: 99.9%}]}]}}
+expect: [error_rate(view) < 1%]
+""",
+    "a rare step sets a key in flags that other requests read": """
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: web.view}
+  web:
+    kind: service
+    on:
+      view:
+        - {call: flags.get, key: 1, not_found: [{call: api.get, otherwise: [{call: flags.put, key: 1}]}, {return: ok}]}
+        - fail: unavailable
+  flags: {kind: cache, ttl: 5min}
+  api: {kind: service, on: {get: [{branch: [{share: 0.004%, steps: [{fail: rate_limited}]}, {share: 99.996%}]}]}}
+expect: [error_rate(view) < 0.5%]
+""",
+}
 PAUSES, HOT_KEY = (UNSOUND[key] for key in ("api.gc makes a long pause", "a hot key of cache expires every 30min"))
 ORDINARY = """
 components:
@@ -224,7 +275,7 @@ class Lumps(Case):
 
 class UnseenHarm(Lumps):
     def test_a_check_simulates_a_lump_that_could_turn_its_objective(self):
-        for clause, scenario in (*UNSOUND.items(), *INDIRECT.items()):
+        for clause, scenario in (*UNSOUND.items(), *INDIRECT.items(), *LASTING.items()):
             with self.subTest(clause):
                 self.napkin(1, "check", scenario, "run.duration=5h")
 
@@ -253,6 +304,11 @@ class UnseenHarm(Lumps):
         for clause, scenario in (*UNSOUND.items(), *INDIRECT.items()):
             with self.subTest(clause):
                 self.assertIn(clause, self.napkin(3, "check", scenario, "run.duration=90s"))
+
+    def test_a_short_run_names_what_may_last(self):
+        for clause, scenario in LASTING.items():
+            with self.subTest(clause):
+                self.assertIn(clause, self.napkin(None, "run", scenario, "run.duration=200s"))
 
     def test_an_expiry_is_pending_only_if_it_could_turn_an_objective(self):
         self.assertEqual(self.notices(0, HOT_KEY, "run.duration=90s")["later_phase"], "doubt")

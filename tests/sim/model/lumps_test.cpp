@@ -131,6 +131,40 @@ TEST(Lumps, AConsumerHarmsThePublishersOnlyIfItsQueueFillsUp) {
   EXPECT_EQ(spares_users("1000"), 0);
 }
 
+TEST(Lumps, JobsTakeAllCoresTogetherOnlyIfTheyDriftApart) {
+  const auto with_period = [](const std::string& period) {
+    return lumps_with(R"(
+  api: {kind: service, cores: 2, on: {get: [{work: 1ms}], a: [{work: 30s}], b: [{work: 30s}]}}
+  one: {kind: clients, calls: api.a, timeout: 1min, arrivals: {every: 10min}}
+  other: {kind: clients, calls: api.b, timeout: 1min, arrivals: {every: )" +
+                      period + "}}");
+  };
+  EXPECT_THAT(with_period("30min"), testing::IsEmpty());
+  const std::vector<Lump> lumps = with_period("11min");
+  ASSERT_EQ(lumps.size(), 2U);  // either may begin while the other runs
+  EXPECT_NEAR(lumps[0].per_second * 600 * 660 / 30, 1, 0.1);
+  EXPECT_TRUE(lumps[0].may_be_rarer);
+}
+
+TEST(Lumps, ALoopHarmsALimiterOnlyIfItDrainsTheAllowance) {
+  const auto with_repeats = [](const std::string& repeats) {
+    return lumps_with(R"(
+  quota: {kind: limiter, algorithm: fixed_window, limit: 10000, per: 1min}
+  api:
+    kind: service
+    on:
+      get:
+        - call: quota.pass
+        - branch: [{share: 99.999%}, {share: 0.001%, steps: [{steps: [{call: quota.pass}], repeat: )" +
+                      repeats + "}]}]");
+  };
+  EXPECT_THAT(with_repeats("3000"), testing::IsEmpty());  // the others need 6000
+  const std::vector<Lump> lumps = with_repeats("5000");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].harm_seconds, 60, 1e-6);
+  EXPECT_TRUE(lumps[0].may_fail);
+}
+
 TEST(Lumps, ABreakerOpensAsOftenAsItsFailuresComeInARow) {
   const std::vector<Lump> lumps = lumps_with(R"(
   api: {kind: service, on: {get: [{call: far.get, breaker: {failures: 4, open_for: 1min}}]}}
