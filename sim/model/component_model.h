@@ -58,6 +58,7 @@ struct FailureThreshold {
   Duration timeout{0};      ///< of a check
   std::string operation{};  ///< that a check calls; may be empty
   Duration lasts{0};        ///< 0 if its map does not say how long the effect lasts
+  double successes = 1;     ///< in a row, which end the effect
 };
 
 struct ComponentModel {

@@ -197,7 +197,8 @@ class FactReader {
         .counts_errors = !keys.contains(kTimeoutsInRow) && !keys.contains(kCheckPeriod),
         .period = Law::to_duration(value(kCheckPeriod)),
         .timeout = Law::to_duration(value(kTimeout)),
-        .lasts = Law::to_duration(value(kAvoidance))};
+        .lasts = Law::to_duration(value(kAvoidance)),
+        .successes = std::max(value(kSuccessesInRow), 1.0)};
     if (const auto probed = keys.find(kProbedOperation); probed != keys.end()) {
       rule.operation = probed->second.text.substr(probed->second.text.rfind('.') + 1);
       rule.counts_errors = !rule.operation.empty();

@@ -110,10 +110,11 @@ enum class KeyRole : std::uint8_t {
   kProbing,        ///< unless it is `requests`, the callers of its map try that server without harm
   kCheckPeriod,    ///< the time between two health checks
   kChecksToFail,   ///< so many of them take a server out
-  kRetryWait,      ///< before a failed call or message is tried again
-  kRedelivery,     ///< both of kRetryWait and kPeriod: a failed message rests for so long
-  kFailuresInRow,  ///< so many failed calls open a breaker, or take a server out
-  kTimeoutsInRow,  ///< the same, if only timeouts count
+  kSuccessesInRow,   ///< so many checks or test calls bring a server back, or close a breaker
+  kRetryWait,        ///< before a failed call or message is tried again
+  kRedelivery,       ///< both of kRetryWait and kPeriod: a failed message rests for so long
+  kFailuresInRow,    ///< so many failed calls open a breaker, or take a server out
+  kTimeoutsInRow,    ///< the same, if only timeouts count
   kCountedFailures,  ///< a list of the results that count as such failures
   kFailureShare,     ///< of the calls in a window, which has the same effect
   kFailureWindow,

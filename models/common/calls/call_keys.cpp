@@ -55,6 +55,7 @@ void declare(Declaration<CircuitBreaker::Options>& keys) {
       .setting()
       .lumps(Lumping::kOfEvent);
   keys.count("successes_to_close", &CircuitBreaker::Options::successes_to_close)
+      .role(KeyRole::kSuccessesInRow)
       .at_least(1)
       .otherwise("1")
       .help("successful test calls that close the breaker")

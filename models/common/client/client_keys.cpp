@@ -198,6 +198,7 @@ void declare(Declaration<CheckRules>& keys) {
       .usual("1", "20")
       .lumps(Lumping::kThreshold);
   keys.count("successes", &CheckRules::successes)
+      .role(KeyRole::kSuccessesInRow)
       .at_least(1)
       .at_most(1000)
       .otherwise("1")

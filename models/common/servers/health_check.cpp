@@ -22,6 +22,7 @@ void declare_check_thresholds(Declaration<HealthCheckKeys>& keys) {
       .usual("1", "20")
       .lumps(Lumping::kThreshold);
   keys.count("successes", &HealthCheckKeys::successes)
+      .role(KeyRole::kSuccessesInRow)
       .at_least(1)
       .at_most(1000)
       .otherwise("1")

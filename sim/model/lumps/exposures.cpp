@@ -5,12 +5,15 @@
 
 #include "sim/base/ranges.h"
 #include "sim/model/forecast.h"
+#include "sim/random/math.h"
 #include "sim/spec/lines.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin {
 
 namespace {
+
+constexpr double kStormSeconds = 24 * 3600;  // of a harm that may last until someone ends it
 
 /// True if the requests of several operations share something that a slow callee can use up.
 bool shares_slots(const ComponentModel& component) {
@@ -179,8 +182,7 @@ void Exposures::add_spared(Exposure& part) const {
 
 /// The harm that the system adds once requests have failed after this delay, as in a Holdback.
 double Exposures::reaction_to(const Exposure& part, double delay) const {
-  constexpr double kStormSeconds = 24 * 3600;  // it may last until someone ends it
-  constexpr double kTriedPause = 1;            // see pause_trial.h
+  constexpr double kTriedPause = 1;  // see pause_trial.h
   if (is_full(part.attempts * part.busy) && part.attempts > 1 && delay > kTriedPause &&
       delay > part.timeout) {
     return kStormSeconds;
@@ -248,11 +250,16 @@ double restart_seconds(const ComponentModel& component) {
 
 double seconds_of_effect(const FailureThreshold& rule,
                          const ComponentModel& owner,
-                         const ComponentModel& watched) {
-  constexpr double kChecksToReturn = 5;
-  return rule.effect == FailureThreshold::Effect::kRestarts ? restart_seconds(watched)
-         : rule.period > 0s ? kChecksToReturn * to_seconds(rule.period)
-                            : to_seconds(rule.lasts > 0s ? rule.lasts : owner.avoidance);
+                         const ComponentModel& watched,
+                         double failing) {
+  constexpr double kChecksUntilSound = 4;
+  // The mean number of attempts until enough of them succeed in a row.
+  const double attempts = math::pow(std::max(1 - failing, 0.01), -rule.successes);
+  const double seconds =
+      rule.effect == FailureThreshold::Effect::kRestarts ? restart_seconds(watched)
+      : rule.period > 0s ? (kChecksUntilSound + rule.successes * attempts) * to_seconds(rule.period)
+                         : attempts * to_seconds(rule.lasts > 0s ? rule.lasts : owner.avoidance);
+  return std::min(seconds, kStormSeconds);
 }
 
 }  // namespace napkin

@@ -100,9 +100,11 @@ class Exposures {
 /// The time from the end of an instance until it serves again.
 [[nodiscard]] double restart_seconds(const ComponentModel& component);
 
-/// The time for which the rule of a component keeps up its effect on the watched one.
+/// The time for which the rule of a component keeps up its effect on the watched one, if
+/// each check or test call fails with this chance.
 [[nodiscard]] double seconds_of_effect(const FailureThreshold& rule,
                                        const ComponentModel& owner,
-                                       const ComponentModel& watched);
+                                       const ComponentModel& watched,
+                                       double failing = 0);
 
 }  // namespace napkin

@@ -22,6 +22,13 @@ double crowds_at(const Exposure& part, double seconds) {
   return part.requests * (1 - part.busy) * (1 - part.busy) * chance_of_wait(part, seconds);
 }
 
+/// The time after which the rule counts a call as failed.
+double timeout_of(const FailureThreshold& rule, const Exposure& watched) {
+  return !rule.counts_timeouts ? kUnlimited
+         : rule.period > 0s    ? to_seconds(rule.timeout)
+                               : watched.timeout;
+}
+
 class ThresholdLumps {
  public:
   ThresholdLumps(const Exposures& system, const SeenService& seen)
@@ -80,6 +87,26 @@ class ThresholdLumps {
     return sum;
   }
 
+  /// The requests in progress at one instance.
+  [[nodiscard]] double mean_inside(const Exposure& part) const {
+    double inside = 0;
+    for (const Traffic::Operation& operation : traffic_.operations_of(*part.model->part)) {
+      inside += operation.requests *
+                system_.durations().mean_duration(traffic_.index_of(operation)) / 1e9;
+    }
+    return std::max(inside, seen_at(part).inside) / part.instances;
+  }
+
+  /// How often a second a chance crowd makes the part reject so many calls in a row. After a
+  /// rejection, the next arrival must come before the next end of a request.
+  [[nodiscard]] double rejections_at(const Exposure& part, double in_a_row) const {
+    const double room = std::max(part.model->crowd.value_or(kUnlimited), 1.0);
+    const double mean = room < kUnlimited ? mean_inside(part) : 0;
+    return mean <= 0 ? 0
+                     : part.requests * chance_of_at_least(room, mean) *
+                           math::pow(mean / (mean + room), std::max(in_a_row, 1.0) - 1);
+  }
+
   /// How often a second a queue behind the rule grows until the calls fail one after the other.
   [[nodiscard]] double crowds_behind(const FailureThreshold& rule,
                                      const Exposure& watched,
@@ -88,6 +115,9 @@ class ThresholdLumps {
     const double noticed = (rule.in_a_row - 1) * to_seconds(rule.period);
     double sum = 0;
     for (const Exposure& part : system_.all()) {
+      if (part.callers.contains(index) && rule.counts_errors && rule.period == 0s) {
+        sum += rejections_at(part, rule.in_a_row > 0 ? rule.in_a_row : rule.share * rule.calls_min);
+      }
       if (part.callers.contains(index) && part.cores < kUnlimited) {
         const double full = rule.counts_errors
                                 ? (part.crowd + rule.in_a_row) * part.remaining / part.cores
@@ -106,9 +136,7 @@ class ThresholdLumps {
     constexpr double kUnseen = 3;   // failures that a sample may lack by chance
     constexpr double kRefuted = 5;  // so many expected cases would have shown in the sample
     const bool checks = rule.period > 0s;
-    const double timeout = !rule.counts_timeouts ? kUnlimited
-                           : checks              ? to_seconds(rule.timeout)
-                                                 : watched.timeout;
+    const double timeout = timeout_of(rule, watched);
     const double checkers = &owner == &watched ? 1 : owner.instances;
     const double calls =
         checks ? checkers * watched.instances / to_seconds(rule.period) : watched.requests;
@@ -132,7 +160,11 @@ class ThresholdLumps {
 
   void add_rule(const FailureThreshold& rule, const Exposure& owner, const Exposure& watched) {
     using enum FailureThreshold::Effect;
-    const double seconds = seconds_of_effect(rule, *owner.model, *watched.model);
+    const double seconds =
+        seconds_of_effect(rule,
+                          *owner.model,
+                          *watched.model,
+                          written_chance(rule, watched, timeout_of(rule, watched)));
     const double rate = rate_of(rule, owner, watched);
     if (rule.effect == kStopsCalls) {
       add(watched, rate, 2 * seconds, rule.key + " opens by chance");
@@ -153,12 +185,7 @@ class ThresholdLumps {
 
   /// The requests in progress are about Poisson, with the tail of a queue if cores are scarce.
   void add_crowd(const Profile::Limit& limit, const Exposure& part) {
-    double inside = 0;
-    for (const Traffic::Operation& operation : traffic_.operations_of(*part.model->part)) {
-      inside += operation.requests *
-                system_.durations().mean_duration(traffic_.index_of(operation)) / 1e9;
-    }
-    const double mean = std::max(inside, seen_at(part).inside) / part.instances;
+    const double mean = mean_inside(part);
     const double room = std::max(limit.size, 1.0);
     double rate = part.requests * (mean < room ? chance_of_count(room, mean) : 1);
     const std::size_t index = system_.index_of(*part.model->part);

@@ -174,6 +174,25 @@ TEST(Lumps, ABreakerOpensAsOftenAsItsFailuresComeInARow) {
   EXPECT_GE(lumps[0].harm_seconds, 60);
 }
 
+TEST(Lumps, AServerStaysOutUntilEnoughChecksSucceed) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api: {kind: balancer, to: [web.get], check: {call: web.health, every: 2s, failures: 2, successes: 30}}
+  web:
+    kind: service
+    on: {get: [{work: 1ms}], health: [{branch: [{share: 3%, steps: [{fail: unavailable}]}, {share: 97%}]}]})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_GT(lumps[0].harm_seconds, 2 * 49.8);  // (0.97^-30 - 1) / 0.03 checks
+}
+
+// An arrival finds 30 requests in progress with a chance of 1.71e-7, and 30 or more with 2.5e-7.
+TEST(Lumps, ARejectedCrowdOpensABreaker) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api: {kind: service, on: {get: [{call: far.get, breaker: {failures: 1, open_for: 1min}}]}}
+  far: {kind: service, requests: 30, on: {get: [{wait: 100ms}]}})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_NEAR(lumps[0].per_second, 100 * 2.5e-7, 2e-6);
+}
+
 // 10 requests are in progress on average, and an arrival finds 30 with a chance of 1.71e-7.
 TEST(Lumps, ACrowdFillsTheMemoryAsThePoissonLawSays) {
   const std::vector<Lump> lumps = lumps_with(R"(

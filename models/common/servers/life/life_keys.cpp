@@ -110,6 +110,7 @@ void declare(Declaration<ProbeKeys>& keys) {
       .usual("1", "100")
       .lumps(Lumping::kThreshold);
   keys.count("successes", &ProbeKeys::successes)
+      .role(KeyRole::kSuccessesInRow)
       .at_least(1)
       .at_most(1000)
       .otherwise("1")
