@@ -61,7 +61,8 @@ void LumpList::add(const Exposure& part, const Holdback& held, const LumpSource&
   }
   if (std::optional<Lump> lump =
           system_.lump_at(part, held, source.rate.per_second, source.clause)) {
-    lump->is_regular = source.is_regular;
+    const bool is_in_each_job = source.rate.period * source.rate.per_second > 0.99;
+    lump->is_regular = source.is_regular || (is_in_each_job && !source.rate.may_be_rarer);
     lump->may_be_rarer = source.rate.may_be_rarer;
     lumps_.push_back(std::move(*lump));
   }
@@ -79,7 +80,13 @@ void LumpList::add_work(const Exposure& part, const CoreDemand& work, const Lump
     return;
   }
   const double seconds = work.seconds / std::min(work.at_once, part.cores);
-  const double queue = std::max(work.at_once / part.cores, 1.0) * work.piece / (1 - part.busy);
+  if (rest > 0) {  // only the work that the other cores cannot do piles up
+    const double backlog = seconds * (part.cores * part.busy - kBusyOfRest * rest);
+    const double harmed = seconds + backlog / (part.cores * (1 - part.busy));
+    add(part, {harmed / part.instances, std::min(backlog / rest, seconds)}, source);
+    return;
+  }
+  const double queue = work.at_once / part.cores * work.piece / (1 - part.busy);
   add(part, {stall_of(part, seconds).seconds, std::min(seconds, queue)}, source);
 }
 

@@ -11,6 +11,7 @@
 #include "sim/model/first_traffic.h"
 #include "sim/run/intentions.h"
 #include "sim/run/later/later_objectives.h"
+#include "sim/run/lumps/measured_requests.h"
 
 namespace napkin {
 
@@ -43,12 +44,14 @@ SeenCalls calls_of(const ComponentResult& component) {
 class LumpScale {
  public:
   /// The arguments must outlive it.
-  LumpScale(const Expectation& objective, const ExpectationResult& own, const RunResult& result)
+  LumpScale(const ScenarioPlan& plan,
+            const Expectation& objective,
+            const ExpectationResult& own,
+            const RunResult& result)
       : objective_(objective),
         measure_(objective.measure),
         own_(own),
-        operation_(find_in(result.operations, measure_.target.text(), &OperationResult::name)),
-        requests_(operation_ == nullptr ? 0 : result.per_second(operation_->tally.finished())) {}
+        requests_(plan, measure_, result) {}
 
   /// A level has no share, so one lump can break its limit.
   [[nodiscard]] bool is_level() const {
@@ -69,7 +72,7 @@ class LumpScale {
   /// The harm if a window of so many seconds has `count` of these lumps.
   [[nodiscard]] double harm(const Lump& lump, double count, double window) const {
     const bool is_of_requests = measure_.info.source == MeasureSource::kRequests;
-    if (is_of_requests && find_in(lump.spared, measure_.target.text()) != nullptr) {
+    if (is_of_requests && requests_.are_among(lump.spared)) {
       return 0;
     }
     const double share = std::min(count * lump.harm_seconds / window, 1.0);
@@ -88,7 +91,8 @@ class LumpScale {
     if (!is_of_requests) {
       return 0;
     }
-    return failing * requests_ * (measure_.info.pooling == Pooling::kTotal ? window : 1);
+    return failing * requests_.per_second() *
+           (measure_.info.pooling == Pooling::kTotal ? window : 1);
   }
 
   /// A maximum grows with the length of any run. So after the written time, a level has a lump only
@@ -99,13 +103,7 @@ class LumpScale {
   }
 
   [[nodiscard]] double share_slower_than(double limit_ns) const {
-    if (operation_ == nullptr || operation_->latency.empty() || limit_ns <= 0) {
-      return 1;
-    }
-    const Histogram& latency = operation_->latency;
-    const auto limit = Law::to_duration(limit_ns).count();
-    return 1 - static_cast<double>(latency.count_at_or_below(limit)) /
-                   static_cast<double>(latency.count());
+    return requests_.share_slower_than(limit_ns);
   }
 
  private:
@@ -133,8 +131,7 @@ class LumpScale {
   const Expectation& objective_;
   const Measure& measure_;
   const ExpectationResult& own_;
-  const OperationResult* operation_;
-  double requests_;
+  MeasuredRequests requests_;
 };
 
 /// The harm of the lumps with one clause, and the one of them that has most of it.
@@ -244,7 +241,7 @@ void judge_unseen_lumps(const ScenarioPlan& plan,
         demands_bad_value(objective)) {
       continue;
     }
-    const LumpScale scale(objective, own, result);
+    const LumpScale scale(plan, objective, own, result);
     const double beyond =
         objective.measure.quantile
             ? PooledEvidence(replications, objective.measure).share_beyond(objective.limit.value)
@@ -292,7 +289,7 @@ void add_pending_lumps(const ScenarioPlan& plan, const RunResult& result, SlowPr
     if (own.verdict == Verdict::kMissed) {
       continue;
     }
-    const LumpScale scale(objective, own, result);
+    const LumpScale scale(plan, objective, own, result);
     LumpSums sums;
     for (const Lump& lump : lumps) {
       if (scale.counts_later(lump)) {

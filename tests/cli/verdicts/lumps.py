@@ -296,6 +296,15 @@ class UnseenHarm(Lumps):
                              "expect=[error_rate(view) < 2%]")
         self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)
 
+    def test_an_objective_on_a_component_weighs_a_lump_as_one_on_its_operation(self):
+        for target in ("view", "users", "api", "api.view"):
+            with self.subTest(target):
+                short = ("run.duration=90s", "api.gc.pause.discrete.values=[30ms, 3s]")
+                self.assertNotIn("later_phase", self.notices(0, PAUSES, *short, f"expect=[p99({target}) < 100ms]"))
+        for target in ("view", "users"):
+            with self.subTest(target):
+                self.napkin(1, "check --skip-quiet", PAUSES, "run.duration=5h", f"expect=[failed({target}) < 2000]")
+
     def test_an_ordinary_system_skips_nine_tenths_of_its_day(self):
         result = self.result(0, ORDINARY)
         self.assertLess(result["simulated_ns"], result["duration_ns"] / 10)

@@ -93,6 +93,18 @@ TEST(Lumps, ARarePauseHoldsUpOneReplicaAndLeavesABacklog) {
   EXPECT_TRUE(lumps[0].may_fail);
 }
 
+// 3.6 cores are needed and 3 are left, so the backlog of 10s is 6s of work, or a wait of 2s.
+TEST(Lumps, WorkOnOneOfSeveralBusyCoresDelaysOthersByLessThanItsLength) {
+  const std::vector<Lump> lumps = lumps_with(R"(
+  api:
+    kind: service
+    cores: 4
+    on: {get: [{work: {discrete: {values: [36ms, 10s], weights: [999999, 1]}}}]})");
+  ASSERT_EQ(lumps.size(), 1U);
+  EXPECT_THAT(lumps[0].delay_seconds, testing::AllOf(testing::Ge(2), testing::Le(5)));
+  EXPECT_THAT(lumps[0].harm_seconds, testing::AllOf(testing::Ge(10 + 6 / 0.4), testing::Le(50)));
+}
+
 TEST(Lumps, ALoopHarmsOthersOnlyIfItTakesTheirCores) {
   const auto with_at_once = [](const std::string& at_once) {
     return lumps_with(R"(
