@@ -17,7 +17,8 @@ components:
         - call: db.write
         - respond: ok
         - branch:
-            - {share: 0.004%, steps: [{for_each: 8000, at_once: 64, steps: [{call: db.write, key: item, timeout: 10s}]}]}
+            - share: 0.004%
+              steps: [{for_each: 8000, at_once: 64, steps: [{call: db.write, key: item, timeout: 10s}]}]
             - {share: 99.996%}
   db: {kind: sql, cores: 2, write: {exponential: 10ms}}
 expect: [p99(post) < 150ms]
