@@ -212,7 +212,8 @@ def quiet_outcome(runs: Runs, system: QuietSystem) -> Outcome:
     if not system.is_dangerous and all(map(holds, fixed)):
         roomy = system.text_with([with_room(measure, one) for measure, one in zip(system.measures, measured)
                                   if measure.endswith("(get)") and one["value"] is not None])
-        if alarms := false_alarms(runs, roomy, CHECKS[0]):
+        # A percentile at the edge of an outage varies so much that even the exact check finds no room.
+        if (alarms := false_alarms(runs, roomy, CHECKS[0])) and runs.passes(roomy, "check --exact"):
             outcome.text = outcome.text if outcome.failures else roomy
             outcome.failures += alarms
     return outcome
