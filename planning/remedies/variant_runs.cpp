@@ -160,7 +160,7 @@ Duration VariantRuns::changed_period(const std::vector<std::string>& settings) c
   Duration longest{0};
   const auto timers_of = [](const ComponentModel* one) {
     return one == nullptr ? std::vector<Fact<Duration>>()
-                          : joined(one->periods, one->check_periods);
+                          : joined(joined(one->periods, one->dated_periods), one->check_periods);
   };
   for (const ComponentModel& component : after.components()) {
     const std::vector<Fact<Duration>> old = timers_of(before.find(component.name()));

@@ -34,7 +34,7 @@ expect: [failed(write) < 350]
 claims: [{says: all is lost, from: 100/s x 10 s, measure: "lost(db, 10s..60s)", value: 1000, within: 10%}]
 YAML
 ends 3 run outage.yaml --json
-grep -q 'too close to tell.*; try 5 replications' out || fail "other advice: $(grep 'too close to tell' out)"
+grep -q 'too few runs to tell.*; try 5 replications' out || fail "other advice: $(grep 'to tell' out)"
 grep -q 'interval 0\.\..* has values' out || fail "a count can be negative: $(grep 'has values' out)"
 ends 0 run outage.yaml --set run.replications=5
 
