@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/component/cache_profile.h"
 #include "sim/stats/decision.h"
 
 namespace napkin {
