@@ -45,17 +45,17 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kProvider, "it assumes that the provider of {0} survives the fault"}};
 
-bool is_of_lump(const Notice& notice) {
-  const NoticeValue phase("phase", std::string(to_string(PhaseType::kLump)));
-  return find_in(notice.values, phase) != nullptr;
-}
-
 std::size_t screen_lines(const std::string& sentence) {
   constexpr std::size_t kColumns = 80;
   return 1 + static_cast<std::size_t>(std::ranges::count(wrap(sentence, kColumns, 2), '\n'));
 }
 
 }  // namespace
+
+bool is_of_lump(const Notice& notice) {
+  const NoticeValue phase("phase", std::string(to_string(PhaseType::kLump)));
+  return find_in(notice.values, phase) != nullptr;
+}
 
 std::string doubt_clause(const Notices& notices) {
   for (const Notice& notice : notices.ranked()) {

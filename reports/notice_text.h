@@ -9,6 +9,9 @@
 
 namespace napkin::reports {
 
+/// True if the notice is about a rare event that the run was too short to show.
+[[nodiscard]] bool is_of_lump(const Notice& notice);
+
 /// The most important doubt for a headline: "napkin ignores front.max_conns". Empty without one.
 [[nodiscard]] std::string doubt_clause(const Notices& notices);
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/notice_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -70,8 +71,10 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
     for (const Notice& notice : run->notices.all) {
       if (notice.code == NoticeCode::kLeak || notice.code == NoticeCode::kLaterPhase) {
         add_once(all,
-                 "the miss may only come later, because " + notice.subject +
-                     " has not settled when the runs end");
+                 "the miss may only come later, because " +
+                     (is_of_lump(notice)
+                          ? "the runs are too short for the rare events of " + notice.subject
+                          : notice.subject + " has not settled when the runs end"));
       }
     }
   }

@@ -169,7 +169,7 @@ std::vector<std::string> Exposures::users_apart_from(const Exposure* part,
   return apart;
 }
 
-/// Parts on shared machines spare nobody.
+/// A part that shares its machines with others can harm every operation.
 void Exposures::add_spared(Exposure& part) const {
   if (part.model->part->machines.empty()) {
     part.spared = users_apart_from(&part, false);

@@ -12,7 +12,7 @@ namespace napkin {
 
 namespace {
 
-/// The time of the steps that follow a miss of the cache, and call nobody.
+/// The time of the caller's own work and waits after a cache miss, without its calls.
 double own_seconds_after_miss(const Traffic& traffic, const Traffic::Cache& cache) {
   const std::string name = traffic.plan().common_name(*cache.part);
   const auto is_its_miss = [&name](const Profile::Lookup& lookup) {

@@ -10,7 +10,7 @@
 
 namespace napkin {
 
-/// Units that are taken away harm nobody if the rest of them is at most this busy.
+/// Losing some cores or slots is harmless if the remaining ones stay below this utilisation.
 inline constexpr double kBusyOfRest = 0.8;
 
 /// What makes some lumps, and how often.

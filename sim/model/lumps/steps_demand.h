@@ -20,7 +20,7 @@ struct CoreDemand {
 struct StepsDemand {
   std::map<std::size_t, CoreDemand> parts{};
   std::map<std::size_t, double> requests{};  ///< by part
-  /// By part, the time that its workers need for the messages which nobody waits for.
+  /// By part, the time that its workers need for the asynchronous messages.
   std::map<std::size_t, double> backlogs{};
   double narrowest = kUnlimited;  ///< the units of the smallest pool or limit on its way
   std::size_t limited = 0;        ///< the part whose requests wait for that one

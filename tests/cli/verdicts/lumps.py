@@ -328,6 +328,12 @@ class UnseenHarm(Lumps):
         self.assertIn("but the run is too short for the rare events of api.",
                       self.napkin(0, "run", PAUSES, "run.duration=90s"))
 
+    def test_a_remedy_that_may_only_make_a_lump_rarer_says_so(self):
+        breaker = UNSOUND["api.on.quote[0].breaker opens by chance"]
+        self.assertIn("because the runs are too short for the rare events of partner",
+                      self.napkin(3, "why", breaker, "run.duration=90s", "api.replicas=3",
+                                  "expect=[error_rate(quote) < 5%]"))
+
     def test_a_later_peak_of_a_level_counts_only_if_it_delays_many(self):  # the longest job of a month takes 1s
         jobs = """
 components:
