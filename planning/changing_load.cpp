@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -36,6 +36,16 @@ double mean_rate_between(
   return sum / samples;
 }
 
+std::set<Time> times_of_peaks(const ScenarioPlan& plan) {
+  std::set<Time> times;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (const auto& load = part.plan.profile.load; load && !load->hold_peak.empty()) {
+      times.insert(load->peak_at);
+    }
+  }
+  return times;
+}
+
 }  // namespace
 
 Traffic traffic_between(const ScenarioPlan& plan, Time since, Time until, double times) {
@@ -60,6 +70,23 @@ bool has_daily_load(const ScenarioPlan& plan) {
   return std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
     return part.plan.profile.load && part.plan.profile.load->day > Duration{0};
   });
+}
+
+bool has_separate_peaks(const ScenarioPlan& plan) {
+  return times_of_peaks(plan).size() > 1;
+}
+
+std::vector<Traffic> traffic_at_peaks(const ScenarioPlan& plan) {
+  if (!has_separate_peaks(plan)) {
+    return {Traffic::at_peak(plan)};
+  }
+  std::vector<Traffic> all;
+  for (const Time peak : times_of_peaks(plan)) {
+    all.emplace_back(plan, [peak](const LoadShape& load, const Profile::Source& source) {
+      return rate_without_spikes(load, source, peak);
+    });
+  }
+  return all;
 }
 
 double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part) {

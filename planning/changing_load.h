@@ -24,6 +24,12 @@ namespace napkin::planning {
 
 [[nodiscard]] bool has_daily_load(const ScenarioPlan& plan);
 
+/// True if the curves of several groups of users have their peaks at different times.
+[[nodiscard]] bool has_separate_peaks(const ScenarioPlan& plan);
+
+/// The traffic at each of those times; only that of `Traffic::at_peak` if they are the same.
+[[nodiscard]] std::vector<Traffic> traffic_at_peaks(const ScenarioPlan& plan);
+
 /// The requests per second of a part; of all parts if it is null.
 [[nodiscard]] double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part = nullptr);
 

@@ -2,23 +2,52 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "planning/changing_load.h"
 #include "sim/base/ranges.h"
 #include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
 
-std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan) {
-  std::optional<FullPart> busiest;
-  for (const ResourceForecast& one : steady_loads(Traffic::at_peak(plan)).known) {
-    if (!one.bound.may_be_less && !one.rejects && one.load > (busiest ? busiest->busy : 0)) {
-      busiest = {one.name, one.load};
+std::vector<StateLoad> too_busy(const ScenarioPlan& plan, const std::vector<SystemState>& states) {
+  std::vector<StateLoad> busy;
+  // Only a run shows what a controller does to another setting than a size.
+  if (!std::ranges::all_of(plan.controls, &Control::is_size)) {
+    return busy;
+  }
+  for (const Traffic& traffic : traffic_at_peaks(plan)) {
+    for (StateLoad& one : worst_loads(traffic, states)) {
+      const ResourceForecast& resource = one.resource;
+      if (resource.load > kBusyMost && !resource.bound.may_be_less && !resource.rejects &&
+          !(resource.servers && resource.servers->servers->are_added)) {
+        busy.push_back(std::move(one));
+      }
     }
   }
-  return busiest;
+  std::ranges::sort(busy, {}, [](const StateLoad& one) {
+    return std::pair(-one.resource.load, one.resource.name);
+  });
+  return busy;
+}
+
+std::optional<Shortfall> shortfall_by_arithmetic(const ScenarioPlan& plan,
+                                                 const std::vector<SystemState>& states) {
+  const std::vector<StateLoad> busy = too_busy(plan, states);
+  if (busy.empty()) {
+    return std::nullopt;
+  }
+  return Shortfall{.full = FullPart{busy.front().resource.name, busy.front().resource.load},
+                   .calculated = collected(busy, [](const StateLoad& one) {
+                     const ResourceForecast& own = one.resource;
+                     return CalculatedLoad{.component = own.part == nullptr ? "" : own.part->name,
+                                           .resource = own.resource,
+                                           .load = own.load,
+                                           .state = one.state,
+                                           .text = own.in_words()};
+                   })};
+}
+
+Verdict verdict_by_arithmetic(const Shortfall& shortfall) {
+  return verdict_of(finding_of(shortfall.full.value()).kind, Standard::kPlan);
 }
 
 std::optional<FullLoad> full_load(const Trials& trials,
@@ -43,29 +72,6 @@ std::optional<FullLoad> full_load(const Trials& trials,
     return std::nullopt;  // beyond the bounds of a key
   }
   return full;
-}
-
-std::string runs_of(const std::optional<Reduction>& reduction) {
-  return reduction && !reduction->slice.empty()
-             ? fmt::format("short runs of {} of the system", reduction->slice)
-             : "short runs";
-}
-
-void look_at_fleet(Trials& trials, const std::vector<std::string>& load, Guess fleet) {
-  const std::optional<FirstLook> look = trials.first_look(joined(load, fleet.settings));
-  if (!look) {
-    return;
-  }
-  fleet.has_run = true;
-  fleet.runs = runs_of(look->reduction);
-  const bool holds = judge_trial(look->result).holds;
-  if (!holds || fleet.settings.empty()) {
-    fleet.finding = fmt::format("the objectives {} {}{}",
-                                holds ? "hold" : "are missed",
-                                fleet.settings.empty() ? "with today's fleet" : "even with ",
-                                fmt::join(fleet.settings, ", "));
-  }
-  trials.announce(std::move(fleet));
 }
 
 }  // namespace napkin::planning

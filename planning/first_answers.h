@@ -1,4 +1,4 @@
-// The answers that a search gives at once: from arithmetic, and from a first look at a slice.
+// The answers that a search gives at once, from arithmetic.
 #pragma once
 
 #include <optional>
@@ -24,13 +24,16 @@ struct FullLoad {
                                                 const LoadParameter& parameter,
                                                 const std::vector<SystemState>& states);
 
-/// The resource that is certainly the busiest by arithmetic; nothing if none is known.
-[[nodiscard]] std::optional<FullPart> busiest_by_arithmetic(const ScenarioPlan& plan);
+/// The resources that are certainly too busy for a load to be sustained in one of the `states`, the
+/// busiest first. Limiters that are there to reject do not count. The plan must outlive the result.
+[[nodiscard]] std::vector<StateLoad> too_busy(const ScenarioPlan& plan,
+                                              const std::vector<SystemState>& states);
 
-/// "short runs of 1/4 of the system".
-[[nodiscard]] std::string runs_of(const std::optional<Reduction>& reduction);
+/// The same as the reason why a variant needs no run. Nothing if no resource is too busy.
+[[nodiscard]] std::optional<Shortfall> shortfall_by_arithmetic(
+    const ScenarioPlan& plan, const std::vector<SystemState>& states);
 
-/// Announces what a first look shows of a large system with this fleet.
-void look_at_fleet(Trials& trials, const std::vector<std::string>& load, Guess fleet);
+/// Missed if a resource is full, and inconclusive if it is only nearly so.
+[[nodiscard]] Verdict verdict_by_arithmetic(const Shortfall& shortfall);
 
 }  // namespace napkin::planning

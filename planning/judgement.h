@@ -34,6 +34,15 @@ struct MonthlyObjective {
   std::string check{};  ///< the setting of a health check that the worst fault lacks
 };
 
+/// A resource that is too busy by arithmetic.
+struct CalculatedLoad {
+  std::string component;  ///< empty for a line between regions
+  std::string resource;   ///< as a run names it
+  double load = 0;
+  std::string state{};  ///< "without web[0]"; may be empty
+  std::string text{};   ///< see ResourceForecast::in_words
+};
+
 /// The reasons why a run is not good enough. All are empty if it is.
 struct Shortfall {
   std::optional<ExpectationResult>
@@ -50,7 +59,9 @@ struct Shortfall {
   /// More capacity of other components would not help. Empty if it might.
   std::vector<std::string> confined_to{};
   std::shared_ptr<const RunResult> run{};  ///< that shows the cause, see `summary_of`
-  std::string script_error{};              ///< that has ended the run
+  /// The busiest first. Set if arithmetic has decided; `full` is then the first of them.
+  std::vector<CalculatedLoad> calculated{};
+  std::string script_error{};  ///< that has ended the run
 };
 
 /// Names a trial that a script has ended. `trial` is such as "with web.replicas=1".

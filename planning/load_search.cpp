@@ -87,6 +87,11 @@ LoadSearch::Bracket LoadSearch::bracket(
 /// First a load that is met and one that is missed, then the widest bracket.
 std::optional<double> LoadSearch::next_load() const {
   constexpr double kIdleFarthest = 50;
+  for (const double load : options_.further) {
+    if (const std::optional<double> next = load < options_.start ? untried(load) : std::nullopt) {
+      return next;
+    }
+  }
   const auto& [highest, last] = *trials_.rbegin();
   if (!bracket(is_met).below) {
     const double higher =
@@ -167,10 +172,11 @@ std::optional<double> Descent::find(const std::function<bool(double load)>& pass
 std::optional<double> LoadSearch::load_between(const Bracket& bracket) const {
   double middle = options_.round(std::sqrt(*bracket.below * *bracket.above));
   if (is_met(trials_.at(*bracket.below)) && is_near_limit(trials_.at(*bracket.above))) {
-    const auto doubts =
-        std::ranges::count_if(trials_, [](const auto& one) { return is_near_limit(one.second); });
-    const double step =
-        options_.round(*bracket.above * (1 - kStepDown * static_cast<double>(doubts * doubts)));
+    const auto doubts = std::ranges::count_if(
+        trials_, [](const auto& one) { return is_near_limit(one.second) && one.second.has_run; });
+    const double step = options_.round(
+        *bracket.above *
+        (1 - kStepDown * static_cast<double>(std::max<std::ptrdiff_t>(doubts * doubts, 1))));
     middle = step == *bracket.below || (step > middle && step < *bracket.above) ? step : middle;
   }
   return middle > *bracket.below && middle < *bracket.above ? std::optional(middle) : std::nullopt;

@@ -3,6 +3,7 @@
 #include <functional>  // function
 #include <map>         // map
 #include <optional>    // optional
+#include <vector>
 
 #include "sim/stats/verdict.h"
 
@@ -14,6 +15,7 @@ struct LoadTrial {
   bool holds = false;                        ///< the measured values alone meet all objectives
   double full_at = 0;    ///< the estimated load at which the busiest part is full; 0: unknown
   bool is_idle = false;  ///< no part is busy, so a higher load may meet the objectives too
+  bool has_run = true;   ///< false: arithmetic has judged it
   bool is_valid = true;  ///< false: the scenario cannot have this load
 };
 
@@ -44,6 +46,7 @@ class LoadSearch {
     double precision_above = 0.02;  ///< the same for the brackets above `lowest`
     double aim = 1.02;  ///< the share of the estimated full load that the search tries next
     int trials_max = 24;
+    std::vector<double> further{};  ///< loads that follow the first one, if they are lower
     /// Rounds a load to one that the scenario can have; by default to three digits.
     std::function<double(double)> round{};
   };

@@ -1,8 +1,6 @@
 #include "planning/trials.h"
 
 #include <algorithm>
-#include <cmath>
-#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -11,8 +9,6 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
-#include "sim/measure/pooled_evidence.h"
-#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/run/intentions.h"
 #include "sim/spec/evidence_keys.h"
@@ -21,29 +17,6 @@
 namespace napkin::planning {
 
 namespace {
-
-/// Makes the run of a variant up to ten times as long. A run with faults or changes gets
-/// replications instead, because more time would thin them out.
-void lengthen(ScenarioPlan& plan, const RunSize& size) {
-  constexpr double kEventsWanted = 2e6;
-  constexpr double kTimesMax = 10;
-  RunKeys& run = plan.keys.run;
-  const double events = size.events_per_second * to_seconds(run.duration) * run.replications;
-  const auto times =
-      static_cast<std::uint32_t>(std::clamp(kEventsWanted / std::max(events, 1.0), 1.0, kTimesMax));
-  if (!size.is_steady || !plan.controls.empty()) {
-    run.replications *= times;
-    return;
-  }
-  for (Expectation& objective : plan.expectations) {
-    Measure& measure = objective.measure;
-    // The limit of a count or of a maximum is about a run of the written length.
-    if (!measure.quantile && measure.info.pooling != Pooling::kRatio) {
-      measure.window.end = measure.window.end.value_or(run.duration);
-    }
-  }
-  run.duration *= times;
-}
 
 std::map<std::string, double> sizes_in(const ScenarioPlan& plan) {
   std::map<std::string, double> sizes;
@@ -60,12 +33,6 @@ std::map<std::string, double> sizes_in(const ScenarioPlan& plan) {
   return sizes;
 }
 
-bool is_large_run(const ScenarioPlan& plan) {
-  constexpr double kCallsLeast = 40'000;
-  const Duration length = plan.keys.run.duration;
-  return requests_of(traffic_between(plan, Time{0}, length)) * to_seconds(length) > kCallsLeast;
-}
-
 /// No further replication makes such a load a sustained one.
 bool is_overloaded(const RunResult& run) {
   return !run.overloads.empty();
@@ -78,59 +45,18 @@ RunResult completed(RunResult result) {
   return result;
 }
 
-/// True if `times` as many requests as allowed have failed or were slow.
-bool is_far_off(const Expectation& objective, const RunResult& result, double times) {
-  const Measure& measure = objective.measure;
-  const auto* const operation =
-      find_in(result.operations, measure.target.text(), &OperationResult::name);
-  if (operation == nullptr || symbol_of(objective.comparison).front() != '<') {
-    return false;
-  }
-  if (measure.quantile) {
-    const double lower = 1 - times * (1 - *measure.quantile);
-    return lower > 0 && operation->tally.finished() > 0 &&
-           latency_at(lower, operation->evidence()) > objective.limit.value;
-  }
-  return measure.function == "error_rate" &&
-         operation->tally.error_ratio() > times * objective.limit.value;
-}
-
-/// As in the calendar, a warm-up and a stretch are several times as long as the slowest requests.
-Settling settling_for_requests(const RunResult& result) {
-  std::int64_t slowest = 0;
-  for (const OperationResult& operation : result.operations) {
-    slowest = std::max({slowest, operation.latency.value_at_quantile(0.999), operation.open.max()});
-  }
-  return {std::max<Duration>(3 * Duration{slowest}, 500ms), 4 * Duration{slowest}};
-}
-
-Settling settling_of(const RunResult& look) {
-  Settling times = settling_for_requests(look);
-  times.has_later_phase =
-      !std::ranges::all_of(look.slow_processes, &SlowProcess::is_likely_harmless);
-  times.is_proven = !look.skipping.spans.empty() && !times.has_later_phase;
-  if (look.skipping.spans.empty()) {
-    times.stretch = std::max<Duration>(times.stretch, 2s);
-  } else {
-    const SkippedSpan& first = look.skipping.spans.front();
-    times.stretch = Law::to_duration(1e9 * to_seconds(first.until - first.since) /
-                                     std::max(first.weight - 1, 1.0));
-  }
-  return times;
-}
-
-/// True if a stretch was too short for its own requests, or has shown a later phase.
-bool outgrows(const RunResult& stretch) {
-  return settling_for_requests(stretch).stretch > stretch.measured() ||
-         !std::ranges::all_of(stretch.slow_processes, &SlowProcess::is_likely_harmless);
-}
-
-/// A run above 90% busy cannot jump to a distant phase, but a run at a lower load can.
+/// A run above 90% busy cannot jump to the distant end of a stock, but a run at a lower load can.
 void withhold_unreached(RunResult& result) {
   const Notice* const doubt = result.notices.find(NoticeCode::kLeak) != nullptr
                                   ? result.notices.find(NoticeCode::kLeak)
                                   : result.notices.find(NoticeCode::kLaterPhase);
-  if (doubt == nullptr || !result.bottleneck || !is_full(result.bottleneck->level)) {
+  const auto is_stock = [](const SlowProcess& one) {
+    return !one.is_likely_harmless &&
+           (one.type == PhaseType::kMemoryFills || one.type == PhaseType::kCreditsEnd ||
+            one.type == PhaseType::kAllowanceEnds);
+  };
+  if (doubt == nullptr || std::ranges::none_of(result.slow_processes, is_stock) ||
+      !result.bottleneck || !is_full(result.bottleneck->level)) {
     return;
   }
   for (ExpectationResult& objective : result.expectations) {
@@ -144,13 +70,27 @@ void withhold_unreached(RunResult& result) {
 
 }  // namespace
 
-RunSize size_of(const RunResult& result) {
-  const double seconds = to_seconds(result.duration) * result.replications;
-  return {result.steady, seconds > 0 ? static_cast<double>(result.events) / seconds : 0};
+SizedRun run_long_enough(RunNeeds& needs,
+                         const std::function<SizedVariant()>& sized,
+                         const std::function<RunResult(SizedVariant&)>& simulate) {
+  SizedVariant variant = sized();
+  while (true) {
+    RunResult result =
+        variant.size.is_affordable ? simulate(variant) : RunResult{.complete = false};
+    const RunNeeds before =
+        std::exchange(needs, needs_after(needs, variant.scenario.plan, variant.size, result));
+    if (needs != before) {
+      if (SizedVariant next = sized(); next.size != variant.size) {
+        variant = std::move(next);
+        continue;
+      }
+    }
+    return {std::move(variant), std::move(result)};
+  }
 }
 
 Trials::Trials(Options options)
-    : Variants(std::move(options.scenario), options.runner.load, options.may_reduce),
+    : Variants(std::move(options.scenario), options.runner.load),
       runner_(std::move(options.runner)),
       study_(options.study),
       full_limiters_(full_limiters(whole_plan())) {
@@ -160,31 +100,6 @@ Trials::Trials(Options options)
 Study Trials::study_of_confirmation() const {
   return study_.with_effort(
       study_.effort, study_.effort > 0 ? std::max(study_.effort, kStudyOfPlan.later_effort) : 0);
-}
-
-std::optional<FirstLook> Trials::first_look(const std::vector<std::string>& settings) {
-  constexpr double kEventsOfLook = 2.6e6;
-  const std::optional<Reduction> reduction = reduction_for(settings, Likeness::kRough);
-  if (!reduction) {
-    return std::nullopt;
-  }
-  const bool is_still = is_steady(whole_plan(settings));
-  CompiledScenario scenario = reduced(reduction, [&] { return load(settings); });
-  RunKeys& keys = scenario.plan.keys.run;
-  keys.skip_quiet = keys.skip_quiet.value_or(true);
-  keys.replications = 1;
-  if (is_still) {  // a jump needs room
-    const double times = kEventsOfLook / events_of_run(scenario.plan);
-    keys.duration =
-        std::max(keys.duration,
-                 std::min<Duration>(
-                     Law::to_duration(times * static_cast<double>(keys.duration.count())), 1min));
-  }
-  RunResult result = completed(run(scenario, study_with(0), {.ends_with_run = true}));
-  if (is_still) {
-    note_settling(settling_of(result));
-  }
-  return FirstLook{*reduction, std::move(result)};
 }
 
 void Trials::announce(Guess guess) {
@@ -217,79 +132,63 @@ void Trials::expect(const std::string& work, double events) const {
   }
 }
 
-std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
-                                         const RunSize& size,
-                                         const std::string& subject) {
-  CompiledScenario scenario = load_whole(settings);
-  ScenarioPlan& plan = scenario.plan;
-  const Duration written = plan.keys.run.duration;
-  plan.claims.clear();
-  ++plan.keys.run.seed;
-  const bool has_later_phase = settling() && settling()->has_later_phase;
-  const bool is_stretch =
-      settling() && is_steady(plan) && (settling()->is_proven || !forecast_overloads(plan).empty());
-  if (is_stretch) {
-    shorten_to_stretch(plan, *settling());
-  } else if (!reduces(settings) && slice().empty()) {
-    lengthen(plan, size);
-  } else if (!fit_whole_run(plan, has_later_phase)) {
-    return std::nullopt;
+SizedRun Trials::run_trial(const std::vector<std::string>& settings) {
+  const auto read = [&] { return sized(settings, RunPurpose::kTrial, needs_); };
+  SizedRun trial = run_long_enough(needs_, read, [this](SizedVariant& variant) {
+    if (variant.size.is_short) {
+      expect("A trial", events_of_run(variant.scenario.plan));
+    }
+    return run(variant.scenario);
+  });
+  if (!trial.variant.size.is_affordable) {
+    throw SearchStopped(
+        {.complete = false, .incomplete_reason = "stopped, because one run would take too long"});
   }
-  const double events = events_of_run(plan) * plan.keys.run.replications;
-  const Steering steering =
-      saves_events_ ? steering_for(plan) : Steering{.is_decided = is_overloaded};
-  // Running on begins anew, so it would hardly get beyond a costly stretch.
-  const bool may_run_on = !is_stretch || 4 * events < kCheckEffort;
-  expect("Confirming " + subject, events);
-  RunResult result = completed(
-      run(scenario, may_run_on ? study_of_confirmation() : study_with(study_.effort), steering));
-  if (is_stretch && result.duration < written && outgrows(result) &&
-      judge_trial(result).verdict != Verdict::kMissed && settling()->is_proven) {
-    note_settling(settling_of(result));  // it has not jumped, so the next run is a long one
-    return confirm(settings, size, subject);
-  }
-  if (has_later_phase) {
-    withhold_unreached(result);
-  }
-  keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
-                                                       : result.notices);
-  return result;
+  last_trial_events_ = trial.result.events;
+  trial_sizes_[settings] = trial.variant.size;
+  return trial;
 }
 
-std::optional<RunResult> Trials::early_miss(CompiledScenario scenario) {
-  constexpr int kParts = 5;
-  ScenarioPlan& plan = scenario.plan;
-  RunKeys& keys = plan.keys.run;
-  const bool has_window = std::ranges::any_of(
-      plan.expectations, [](const Expectation& one) { return !one.measure.window.is_whole(); });
-  const bool changes = std::ranges::any_of(SystemModel(plan).loads(), [](const LoadShape* load) {
-    return !load->curve.empty() || !load->spikes.empty();
-  });
-  if (!is_large_run(plan) || has_window || changes || !plan.keys.timeline.empty() ||
-      keys.warm_up.automatic || plan.until) {
+std::optional<SizedRun> Trials::confirm(const std::vector<std::string>& settings,
+                                        const RunResult& trial,
+                                        const std::string& subject) {
+  const auto known = slice().empty() ? trial_sizes_.find(settings) : trial_sizes_.end();
+  const auto simulate = [&](SizedVariant& variant) {
+    ScenarioPlan& plan = variant.scenario.plan;
+    const double events = events_of_run(plan) * plan.keys.run.replications;
+    // Running on begins anew, so it would hardly get beyond a costly run.
+    const bool may_run_on =
+        !trial.slow_processes.empty() && 4 * events < study_of_confirmation().later_effort;
+    if (variant.size.is_short && known != trial_sizes_.end() && known->second == variant.size &&
+        !may_run_on) {
+      return trial;
+    }
+    plan.claims.clear();
+    ++plan.keys.run.seed;
+    if (!has_curve_of_load(plan)) {
+      expect("Confirming " + subject, events);
+    }
+    return completed(run(variant.scenario, study_of_confirmation(), steering_for(plan)));
+  };
+  const double cost = slice().empty() ? events_per_second(trial) : 0;
+  SizedRun confirmed = run_long_enough(
+      needs_, [&] { return sized(settings, RunPurpose::kConfirmation, needs_, cost); }, simulate);
+  if (!confirmed.variant.size.is_affordable) {
     return std::nullopt;
   }
-  keys.duration = keys.warm_up.length + (keys.duration - keys.warm_up.length) / kParts;
-  plan.claims.clear();
-  const std::vector<Expectation> objectives = plan.expectations;
-  const double times = kParts * keys.replications;
-  RunResult result = run_once(std::move(scenario), std::numeric_limits<std::int64_t>::max());
-  const bool is_lost = std::ranges::any_of(
-      objectives, [&](const Expectation& one) { return is_far_off(one, result, times); });
-  return is_lost && judge_trial(result).verdict == Verdict::kMissed
-             ? std::optional(std::move(result))
-             : std::nullopt;
+  RunResult& result = confirmed.result;
+  withhold_unreached(result);
+  keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
+                                                       : result.notices);
+  return confirmed;
 }
 
 Steering Trials::steering_for(const ScenarioPlan& plan) const {
   // The run at the peak of a costly day decides more than a second day would.
-  const auto is_decided = [this, &plan](const RunResult& first) {
-    return is_overloaded(first) ||
-           (saves_events_ && has_daily_load(plan) && first.events > further_events());
-  };
-  const bool may_run_once = (saves_events_ || plan.keys.timeline.empty()) &&
-                            plan.keys.run.replications == kReplicationsFirst && is_large_run(plan);
-  return {.is_decided = is_decided, .may_run_once = may_run_once};
+  return {.is_decided = [this, is_day = has_daily_load(plan) && has_curve_of_load(plan)](
+                            const RunResult& first) {
+    return is_overloaded(first) || (is_day && first.events > further_events());
+  }};
 }
 
 RunResult Trials::run(CompiledScenario& scenario) {

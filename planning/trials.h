@@ -15,23 +15,21 @@
 
 namespace napkin::planning {
 
-/// The facts of a run from which a longer run is planned.
-struct RunSize {
-  bool is_steady = true;
-  double events_per_second = 0;  ///< of simulated time, in one replication
-};
-
-[[nodiscard]] RunSize size_of(const RunResult& result);
-
-struct FirstLook {
-  Reduction reduction;
+/// A run of a variant, and the size that it had.
+struct SizedRun {
+  SizedVariant variant;
   RunResult result;
 };
+
+/// Repeats a run until it has the size that its own result asks for. `sized` must use `needs`.
+[[nodiscard]] SizedRun run_long_enough(RunNeeds& needs,
+                                       const std::function<SizedVariant()>& sized,
+                                       const std::function<RunResult(SizedVariant&)>& simulate);
 
 /// Runs variants of one scenario and judges them. All variants draw the same random numbers, so
 /// they differ only by their settings.
 ///
-/// A variant runs twice, and a large one at first only once. Only if noise hides its verdict, it
+/// `size_of_run` says how long a variant runs. Only if noise hides its verdict, it
 /// gets more replications. Each function that runs a variant throws SearchStopped if the run is
 /// incomplete, and a ScriptError that names the variant if a script fails.
 class Trials : public Variants {
@@ -40,13 +38,29 @@ class Trials : public Variants {
     LoadRequest scenario;
     Runner runner;
     Study study = {.standard = Standard::kPlan};  ///< of each variant
-    bool may_reduce = false;                      ///< run a smaller version of a large system
   };
 
   /// Throws ScenarioError, also for a slice that does not stand for the whole system.
   explicit Trials(Options options);
 
-  /// Runs it and adds the cost to the totals.
+  /// Runs a variant for as long as a search needs to choose its next step. If the run shows that it
+  /// was too short, a longer one follows, and later trials begin with that length.
+  [[nodiscard]] SizedRun run_trial(const std::vector<std::string>& settings);
+
+  /// What the runs so far have shown about the length of further ones.
+  [[nodiscard]] const RunNeeds& needs() const { return needs_; }
+
+  /// False if one more trial like the last one would be a large part of these events, and would
+  /// take all runs beyond them.
+  [[nodiscard]] bool can_afford_trial(double events) const {
+    const auto last = static_cast<double>(last_trial_events_);
+    return 5 * last <= events || static_cast<double>(effort_.events) + last <= events;
+  }
+
+  /// From now on, each trial is as long as a verdict needs.
+  void use_full_trials() { needs_.has_full_trials = true; }
+
+  /// Runs it as it is, and adds the cost to the totals.
   [[nodiscard]] RunResult run(CompiledScenario& scenario);
 
   [[nodiscard]] RunResult run(CompiledScenario&& scenario) { return run(scenario); }
@@ -76,18 +90,6 @@ class Trials : public Variants {
   [[nodiscard]] RunResult run_once(CompiledScenario&& scenario, std::int64_t events_max) {
     return run_once(scenario, events_max, nullptr);
   }
-
-  /// Runs a fifth of a large steady variant. Returns that run if it has already spent the whole
-  /// allowance of an objective.
-  [[nodiscard]] std::optional<RunResult> early_miss(CompiledScenario scenario);
-
-  /// From now on, also a large variant with a timeline gets its second replication only if the
-  /// first one does not decide.
-  void save_events() { saves_events_ = true; }
-
-  /// A first look at a large variant, in one run of a small slice. It also finds how long the later
-  /// runs must be. Nothing if the variant is not large.
-  [[nodiscard]] std::optional<FirstLook> first_look(const std::vector<std::string>& settings);
 
   /// Tells the caller an answer that is better than the last one.
   void announce(Guess guess);
@@ -120,12 +122,12 @@ class Trials : public Variants {
     return static_cast<std::uint64_t>(study_.effort);
   }
 
-  /// Tests an answer on the whole system with its faults, other random numbers, and up to ten times
-  /// the length. `size` is that of the variant, and `subject` its name. Nothing if the run would
-  /// take too long.
-  [[nodiscard]] std::optional<RunResult> confirm(const std::vector<std::string>& settings,
-                                                 const RunSize& size,
-                                                 const std::string& subject);
+  /// Tests an answer on the whole system with its faults and other random numbers, and follows its
+  /// later phases. A trial that had the size of such a run counts as one. `trial` is that of the
+  /// variant, and `subject` its name. Nothing if the run would take too long.
+  [[nodiscard]] std::optional<SizedRun> confirm(const std::vector<std::string>& settings,
+                                                const RunResult& trial,
+                                                const std::string& subject);
 
   /// A copy for another thread, whose effort begins at zero.
   [[nodiscard]] Trials branch() const {
@@ -176,7 +178,9 @@ class Trials : public Variants {
   Runner runner_;
   Study study_;
   std::vector<std::string> full_limiters_;
-  bool saves_events_ = false;
+  RunNeeds needs_;
+  std::uint64_t last_trial_events_ = 0;
+  std::map<std::vector<std::string>, RunSize> trial_sizes_;  // by the settings
   std::optional<double> failed_load_;
   std::map<std::string, double> failed_sizes_;
   double highest_load_ = 0;

@@ -35,8 +35,8 @@ std::string usual_objectives(const ScenarioPlan& plan) {
 
 }  // namespace
 
-Variants::Variants(LoadRequest request, Reader read, bool may_reduce)
-    : request_(std::move(request)), read_(std::move(read)), may_reduce_(may_reduce) {
+Variants::Variants(LoadRequest request, Reader read)
+    : request_(std::move(request)), read_(std::move(read)) {
   request_.evaluates_ranges = true;
   const CompiledScenario scenario = read_(request_);
   if (!request_.slice.empty()) {
@@ -60,30 +60,6 @@ Variants::Variants(LoadRequest request, Reader read, bool may_reduce)
     default_objectives_ = usual_objectives(scenario.plan);
   }
   moves_peaks_ = !peak_settings(scenario.plan, {.until = scenario.plan.keys.run.duration}).empty();
-}
-
-bool Variants::reduces(const std::vector<std::string>& settings) const {
-  return may_reduce_ && is_large(whole_plan(settings));
-}
-
-std::optional<Reduction> Variants::reduction_for(const std::vector<std::string>& settings,
-                                                 Likeness likeness) const {
-  if (!may_reduce_) {
-    return std::nullopt;
-  }
-  const ScenarioPlan plan = load_as_written(settings, request_.slice).plan;
-  if (!is_large(plan)) {
-    return std::nullopt;
-  }
-  const auto read = [&](std::int64_t parts) {
-    return load_as_written(settings, fmt::format("1/{}", parts)).plan;
-  };
-  return planning::reduction_for(plan,
-                                 request_.slice.empty() ? parts_for(plan, likeness, read) : 1);
-}
-
-std::string Variants::slice() const {
-  return reduction_ && !reduction_->slice.empty() ? reduction_->slice : request_.slice;
 }
 
 CompiledScenario Variants::load_as_written(const std::vector<std::string>& settings,
@@ -148,19 +124,27 @@ CompiledScenario Variants::load_with_peaks(const std::vector<std::string>& setti
 }
 
 CompiledScenario Variants::load(const std::vector<std::string>& settings) const {
-  CompiledScenario scenario = load_with_peaks(
-      settings,
-      slice(),
-      reduction_ ? std::optional(PeakWindow{.until = reduction_->duration}) : std::nullopt);
-  if (settling_ && is_steady(scenario.plan)) {
-    shorten_to_stretch(scenario.plan, *settling_);
-  } else if (reduction_) {
-    reduction_->shorten(scenario.plan);
-  }
-  return scenario;
+  return load_with_peaks(settings, slice(), std::nullopt);
 }
 
-CompiledScenario Variants::load_at_peak(const std::vector<std::string>& settings) const {
+SizedVariant Variants::sized(const std::vector<std::string>& settings,
+                             RunPurpose purpose,
+                             const RunNeeds& needs,
+                             double events_per_second) const {
+  const std::string part = purpose == RunPurpose::kTrial ? slice() : "";
+  SizedVariant variant{load_with_peaks(settings, part, std::nullopt), {}};
+  const RunSize& size = variant.size =
+      size_of_run(variant.scenario.plan, purpose, needs, events_per_second);
+  if (size.holds_peaks || size.drops_events) {
+    variant.scenario = load_with_peaks(
+        settings, part, PeakWindow{.until = size.duration, .holds_curves = size.holds_peaks});
+  }
+  size.apply_to(variant.scenario.plan);
+  return variant;
+}
+
+CompiledScenario Variants::load_at_peak(const std::vector<std::string>& settings,
+                                        RunPurpose purpose) const {
   CompiledScenario scenario = load(settings);
   if (has_daily_load(scenario.plan)) {
     const Time since = scenario.plan.keys.run.warm_up.length;
@@ -169,8 +153,10 @@ CompiledScenario Variants::load_at_peak(const std::vector<std::string>& settings
     for (Expectation& objective : scenario.plan.expectations) {
       objective.measure.window = {};
     }
+    size_of_run(scenario.plan, purpose).apply_to(scenario.plan);
+    return scenario;
   }
-  return scenario;
+  return sized(settings, purpose, {}).scenario;
 }
 
 CompiledScenario Variants::load_for(std::vector<std::string> settings,

@@ -1,30 +1,30 @@
 #pragma once
 
-#include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "planning/reduction.h"
-#include "planning/slice_choice.h"
+#include "planning/held_peaks.h"
+#include "planning/run_size.h"
 #include "sim/compile/load_request.h"
 
 namespace napkin::planning {
 
-/// Enough to use two cores. A fixed number, so that the answer is the same on every machine.
-inline constexpr std::uint32_t kReplicationsFirst = 2;
+/// A variant with the size of its run.
+struct SizedVariant {
+  CompiledScenario scenario;
+  RunSize size;
+};
 
 /// Reads variants of one scenario, and prepares them for the runs of a search.
 class Variants {
  public:
   using Reader = std::function<CompiledScenario(const LoadRequest&)>;
 
-  /// With `may_reduce`, the variants of a large system may be smaller than it. Throws
-  /// ScenarioError.
-  Variants(LoadRequest request, Reader read, bool may_reduce);
+  /// Throws ScenarioError.
+  Variants(LoadRequest request, Reader read);
 
   /// The scenario with further settings. Without objectives, it gets one for each operation: less
   /// than 1% of the requests fail. Peaks of the load beyond its end are moved into it, and
@@ -36,13 +36,17 @@ class Variants {
     return load_as_written(settings, "");
   }
 
-  /// The same as `load`, but neither sliced nor shortened.
-  [[nodiscard]] CompiledScenario load_whole(const std::vector<std::string>& settings) const {
-    return load_with_peaks(settings, "", std::nullopt);
-  }
+  /// The same as `load`, with the size of a run for this purpose, see `size_of_run`. Only a trial
+  /// is a slice of the system.
+  [[nodiscard]] SizedVariant sized(const std::vector<std::string>& settings,
+                                   RunPurpose purpose,
+                                   const RunNeeds& needs,
+                                   double events_per_second = 0) const;
 
-  /// A few minutes at the peak of a daily load, without faults. Else the same as `load`.
-  [[nodiscard]] CompiledScenario load_at_peak(const std::vector<std::string>& settings) const;
+  /// A few minutes at the peak of a daily load, without faults. Else the same as `load`. It has
+  /// the size for its purpose.
+  [[nodiscard]] CompiledScenario load_at_peak(const std::vector<std::string>& settings,
+                                              RunPurpose purpose = RunPurpose::kVerdict) const;
 
   /// The same for an experiment that measures from `since` to `until`, whatever the scenario says.
   /// Curves of the load stay at their peaks. The objectives keep their windows.
@@ -51,31 +55,25 @@ class Variants {
                                           Time since,
                                           Time until) const;
 
-  /// Smaller runs for the variant with these settings; nothing if its runs are cheap enough. The
-  /// slice is empty if none has this likeness.
-  [[nodiscard]] std::optional<Reduction> reduction_for(const std::vector<std::string>& settings,
-                                                       Likeness likeness) const;
+  /// While it lives, no variant is a slice. A slice may recover from a burst or a failure when the
+  /// whole system does not, so it confirms nothing.
+  class WholeSystem {
+   public:
+    explicit WholeSystem(Variants& variants)
+        : variants_(variants), slice_(std::exchange(variants.request_.slice, {})) {}
 
-  /// Calls `job`, in which all variants have this reduction.
-  template <class Job>
-  auto reduced(std::optional<Reduction> reduction, const Job& job) {
-    const std::shared_ptr<void> restores(
-        nullptr, [this, before = std::exchange(reduction_, std::move(reduction))](void*) {
-          reduction_ = before;
-        });
-    return job();
-  }
+    WholeSystem(const WholeSystem&) = delete;
+    WholeSystem& operator=(const WholeSystem&) = delete;
 
-  /// From now on, steady variants are only as long as a warm-up and a stretch.
-  void note_settling(const Settling& times) { settling_ = times; }
+    ~WholeSystem() { variants_.request_.slice = std::move(slice_); }
 
-  [[nodiscard]] const std::optional<Settling>& settling() const { return settling_; }
+   private:
+    Variants& variants_;
+    std::string slice_;
+  };
 
-  /// True if the variant with these settings is large, and may be reduced.
-  [[nodiscard]] bool reduces(const std::vector<std::string>& settings) const;
-
-  /// "1/4" if the variants are slices; else empty.
-  [[nodiscard]] std::string slice() const;
+  /// "1/4" if the user wants the variants to be slices; else empty.
+  [[nodiscard]] const std::string& slice() const { return request_.slice; }
 
   /// True if the run of the scenario ends before a peak of its load.
   [[nodiscard]] bool moves_peaks() const { return moves_peaks_; }
@@ -105,9 +103,6 @@ class Variants {
 
   LoadRequest request_;
   Reader read_;
-  bool may_reduce_;
-  std::optional<Reduction> reduction_;
-  std::optional<Settling> settling_;
   std::vector<ValueRange> ranges_;
   std::string default_objectives_;  ///< a setting; empty if the scenario has its own
   Duration written_duration_{0};

@@ -144,8 +144,7 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
   show_verdicts(runner, arguments.how.quiet);
   show_guesses(runner, prices.currency(), arguments.how.quiet);
-  planning::Trials trials(
-      {request_of(arguments.scenario), std::move(runner), arguments.how.study, true});
+  planning::Trials trials({request_of(arguments.scenario), std::move(runner), arguments.how.study});
   if (!Crew::is_helping()) {
     print_warnings(trials.load({}).plan);
   }

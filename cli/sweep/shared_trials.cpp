@@ -54,10 +54,15 @@ auto fields_of(Fault& one) {
   return std::tie(a, b, c, d, e);
 }
 
+auto fields_of(planning::FaultRank& one) {
+  auto& [a, b, c, d, e, f] = one;
+  return std::tie(a, b, c, d, e, f);
+}
+
 /// The shortfall stays behind, see `judge_on_crew`.
 auto fields_of(planning::Survival& one) {
-  auto& [a, b, c, d, shortfall, experiment, e, f, g, h, i] = one;
-  return std::tie(a, b, c, d, experiment.faults, e, f.all, g, h, i);
+  auto& [a, b, c, d, shortfall, experiment, e, f, g, h, i, j, k] = one;
+  return std::tie(a, b, c, d, experiment.faults, e, f.all, g, h, i, j, k);
 }
 
 auto fields_of(planning::JudgedCase& one) {

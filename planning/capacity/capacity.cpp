@@ -43,24 +43,11 @@ double wanted_load(const LoadParameter& parameter,
   return *load;
 }
 
-/// The highest utilisation by arithmetic if it is at least 1; else 0.
-double overload_at(const Trials& trials, const LoadParameter& parameter, double load) {
-  const ScenarioPlan plan = trials.whole_plan(parameter.settings(load));
-  double highest = 0;
-  for (const ResourceForecast& overload : forecast_overloads(plan)) {
-    highest = std::max(highest, overload.load);
-  }
-  return highest;
-}
-
-/// The load of the first trial. An overload has the most costly run, and tells nothing that the
-/// arithmetic does not. So the search then starts just below the load that fills the busiest part.
-/// A lower load costs little, and its trial leads to the same place.
+/// The load of the first trial: just below the highest one that arithmetic allows.
 double first_load(const CapacityReport& report) {
   constexpr double kFirst = kBusyMost - 0.015;
   const std::optional<FullLoad>& full = report.arithmetic;
-  return full && report.wanted > full->load ? report.answer.parameter.at_least(kFirst * full->load)
-                                            : report.wanted;
+  return full ? report.answer.parameter.round(kFirst * full->load) : report.wanted;
 }
 
 void announce_arithmetic(Trials& trials, CapacityReport& report) {
@@ -83,43 +70,36 @@ void announce_arithmetic(Trials& trials, CapacityReport& report) {
                                           parameter.text(parameter.round(full->load)))});
 }
 
-/// Gives a large system its first look, at a load at which the calendar may jump, and its slice.
-void prepare_large_system(Trials& trials, CapacityReport& report) {
-  constexpr double kCalm = 0.8;
+/// The scenario's own load and the advised one show how the latency rises, if that is cheap. A
+/// cache may need traffic to stay warm, so the scenario's load is then tested in any case.
+std::vector<double> further_loads(const Trials& trials, const CapacityReport& report) {
+  constexpr double kCheapEvents = 1e6;
   const LoadParameter& parameter = report.answer.parameter;
-  const double full = report.arithmetic ? report.arithmetic->load : report.wanted;
-  const std::vector<std::string> at_full = parameter.settings(parameter.at_least(full));
-  report.reduction = trials.reduction_for(at_full, Likeness::kBottleneck);
-  const double calm = parameter.at_least(report.arithmetic ? kCalm * full : full);
-  if (const auto look =
-          report.reduction ? trials.first_look(parameter.settings(calm)) : std::nullopt) {
-    trials.announce(
-        {.has_run = true,
-         .finding = fmt::format("{}the objectives {} at {}",
-                                report.conditions.survive.empty() ? "" : "without a failure, ",
-                                judge_trial(look->result).holds ? "hold" : "are missed",
-                                parameter.text(calm)),
-         .runs = runs_of(look->reduction)});
+  if (!report.arithmetic) {
+    return {};
   }
-  report.slice = trials.reduced(report.reduction, [&trials] { return trials.slice(); });
-}
-
-/// An instance is a larger share of a slice, so only the whole system gets the failures.
-SearchWay way_of(const CapacityReport& report) {
-  return {.survive = report.slice.empty() ? report.conditions.survive : "",
-          .has_short_runs = !report.reduction,
-          .reduction = report.reduction,
-          .announces = report.slice.empty() || report.conditions.survive.empty()};
+  std::vector<double> loads;
+  for (const double load :
+       {report.wanted, parameter.round(kAdvisedUse * report.arithmetic->load)}) {
+    const ScenarioPlan plan =
+        trials.sized(parameter.settings(load), RunPurpose::kTrial, trials.needs()).scenario.plan;
+    const Traffic traffic(plan);
+    const bool may_cool = load == report.wanted &&
+                          std::ranges::any_of(traffic.caches(), [](const Traffic::Cache& one) {
+                            return !one.profile->hit_ratio;
+                          });
+    if (may_cool || (report.conditions.survive.empty() && events_of_run(plan) <= kCheapEvents)) {
+      loads.push_back(load);
+    }
+  }
+  return loads;
 }
 
 UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
   const CapacityAnswer& answer = report.answer;
   const double middle = *answer.capacity.load;
   const std::pair noise(report.load().value_or(middle), answer.capacity.highest.value_or(middle));
-  // Short runs remain in the answer only if whole ones have borne them out.
-  const bool is_short =
-      std::ranges::any_of(answer.trials, [](const auto& one) { return one.second.is_short; });
-  const SearchWay way{report.conditions.survive, Standard::kPlan, is_short, report.reduction};
+  const SearchWay way{report.conditions.survive};
   return vary_ranges(trials.ranges(), middle, noise, [&](const std::vector<std::string>& settings) {
     CapacityAnswer other{answer.parameter, {}, {}};
     search_capacity(trials, other, middle, settings, way);
@@ -148,63 +128,55 @@ void announce_confirmations(Trials& trials, const CapacityReport& report) {
   }
 }
 
-/// Lowers the load until a longer run of the whole system meets the objectives.
-void confirm(Trials& trials, CapacityReport& report) {
+/// Lowers the load until a longer run of the whole system meets the objectives. With `is_last`
+/// false, it gives up at the first load that clearly misses them.
+void confirm(Trials& trials, CapacityReport& report, bool is_last) {
   const CapacityAnswer& answer = report.answer;
-  const bool lacks_failures = way_of(report).survive != report.conditions.survive;
-  const RunSize size = answer.trials.at(*answer.capacity.lowest).size;
-  const double start =
-      lacks_failures && report.arithmetic
-          ? std::min(*answer.capacity.lowest,
-                     answer.parameter.round((kBusyMost - 0.02) * report.arithmetic->load))
-          : *answer.capacity.lowest;
-  const bool is_costly = report.reduction.has_value();
+  const double start = *answer.capacity.lowest;
   const Descent descent{
-      .start = start,
-      .step = 0.03,
-      .precision = is_costly && !trials.settling().value_or(Settling{.is_proven = false}).is_proven
-                       ? 0.15
-                       : 0.05,
-      .tries = is_costly ? 5 : 9,
-      .round = [&](double load) { return answer.parameter.round(load); }};
+      .start = start, .step = 0.03, .precision = 0.05, .tries = 9, .round = [&](double load) {
+        return answer.parameter.round(load);
+      }};
   SurvivalTest survival(trials, report.conditions.survive);
   const auto passes = [&](double load) {
+    if (!is_last &&
+        find_in(report.confirmations, Verdict::kMissed, &Confirmation::verdict) != nullptr) {
+      return false;
+    }
     const std::vector<std::string> settings = answer.parameter.settings(load);
-    std::optional<RunResult> result;
+    std::optional<SizedRun> run;
     try {
-      result = trials.confirm(settings, size, answer.text(load));
+      run = trials.confirm(settings, *answer.trials.at(start).run, answer.text(load));
     } catch (const ScriptError& error) {
       report.confirmations.push_back(
           {.load = load,
            .verdict = Verdict::kMissed,
            .shortfall = trials.failed_in_script("at " + answer.text(load), error)});
     }
-    if (result) {
+    if (run) {
+      const RunResult& result = run->result;
       const Sustained sustained =
-          survival.after_failures(sustained_in(*result),
-                                  joined(settings, {fmt::format("run.seed={}", result->seed)}),
+          survival.after_failures(sustained_in(result),
+                                  joined(settings, {fmt::format("run.seed={}", result.seed)}),
                                   nullptr,
                                   SurvivalTest::Scope::kConfirmed);
-      report.confirmations.push_back(
-          {load,
-           result->duration,
-           sustained.verdict,
-           sustained.shortfall,
-           result->replications,
-           part_limits(*result, trials.load_whole(settings).plan, load)});
+      report.confirmations.push_back({load,
+                                      result.duration,
+                                      sustained.verdict,
+                                      sustained.shortfall,
+                                      result.replications,
+                                      part_limits(result, run->variant.scenario.plan, load)});
       if (sustained.verdict == Verdict::kMet) {
-        report.burst = burst_for(trials.whole_plan(), *result);
+        report.burst = burst_for(trials.whole_plan(), result);
       }
       announce_confirmations(trials, report);
     }
-    return result && report.confirmations.back().verdict == Verdict::kMet;
+    return run && report.confirmations.back().verdict == Verdict::kMet;
   };
   report.confirmed = descent.find(passes);
   // Requests may wait longer in a slice, so only the whole system shows that a load is too high.
   if (report.slice.empty() || report.confirmed != start || !answer.capacity.highest ||
-      lacks_failures || (is_costly && report.wanted <= start) ||
-      trial_by_arithmetic(trials.whole_plan(answer.parameter.settings(*answer.capacity.highest)),
-                          *answer.capacity.highest)) {
+      !answer.trials.at(*answer.capacity.highest).run) {
     return;
   }
   double load = *answer.capacity.highest;
@@ -217,20 +189,30 @@ void confirm(Trials& trials, CapacityReport& report) {
   }
 }
 
-/// False if the answer rests on a short run that a run of the full length does not bear out. The
-/// lower end gets its full run in any case, see `confirm`.
-bool bears_out_upper_end(Trials& trials, const CapacityAnswer& answer) {
-  const Capacity& found = answer.capacity;
-  if (!found.lowest || !found.highest) {
-    return std::ranges::none_of(answer.trials, [](const auto& one) {
-      return one.second.is_short && one.second.judged.verdict != Verdict::kMet;
-    });
+/// If the trials lack events of the scenario, and these turn out to decide, the search begins again
+/// with full trials. Those cost less than confirmations, which also follow the later phases.
+void search_and_confirm(Trials& trials, CapacityReport& report, SearchWay way) {
+  CapacityAnswer& answer = report.answer;
+  search_capacity(trials, answer, first_load(report), {}, way);
+  if (!answer.capacity.lowest) {
+    return;
   }
-  const CapacityTrial& missed = answer.trials.at(*found.highest);
-  return !missed.is_short || !missed.shortfall.failure.empty() ||
-         overload_at(trials, answer.parameter, *found.highest) >= 1 ||
-         judge_trial(trials.run(trials.load(answer.parameter.settings(*found.highest)))).verdict ==
-             Verdict::kMissed;
+  const double first = *answer.capacity.lowest;
+  const bool lacks_events =
+      trials.sized(answer.parameter.settings(first), RunPurpose::kTrial, trials.needs())
+          .size.drops_events;
+  confirm(trials, report, !lacks_events);
+  if (!lacks_events || report.confirmed || report.confirmations.empty()) {
+    return;
+  }
+  constexpr double kLower = 0.9;
+  trials.use_full_trials();
+  answer.trials.clear();
+  way.further.clear();
+  search_capacity(trials, answer, answer.parameter.round(kLower * first), {}, way);
+  if (answer.capacity.lowest) {
+    confirm(trials, report, true);
+  }
 }
 
 /// The burst has the same size at every load: twice the load that holds.
@@ -321,21 +303,14 @@ CapacityReport find_capacity(Trials& trials,
       .answer = {load, {}, {}},
       .wanted = conditions.reserve > 0 ? load.at_least(wanted * (1 + conditions.reserve)) : wanted,
       .conditions = conditions,
+      .slice = trials.slice(),
       .moves_peaks = trials.moves_peaks(),
       .has_own_objectives = trials.has_own_objectives()};
   announce_arithmetic(trials, report);
   trials.until_stopped([&] {
-    prepare_large_system(trials, report);
-    SearchWay way = way_of(report);
-    search_capacity(trials, report.answer, first_load(report), {}, way);
-    if (!bears_out_upper_end(trials, report.answer)) {
-      report.answer.trials.clear();
-      way.has_short_runs = false;
-      search_capacity(trials, report.answer, first_load(report), {}, way);
-    }
-    if (report.answer.capacity.lowest) {
-      confirm(trials, report);
-    }
+    const SearchWay way{
+        .survive = conditions.survive, .announces = true, .further = further_loads(trials, report)};
+    search_and_confirm(trials, report, way);
     if (report.burst && report.confirmed) {
       trials.announce(
           {.has_run = true,

@@ -36,9 +36,9 @@ struct CapacityTrial {
   Shortfall shortfall;
   std::vector<PartLimit> limits;
   std::optional<Bottleneck> bottleneck{};
-  RunSize size{};
+  std::shared_ptr<const RunResult> run{};  ///< null if arithmetic has judged the load
   LoadPoint point{};
-  bool is_short = false;  ///< shorter than the run of the scenario
+  bool is_short = false;  ///< it lacks a part of the scenario's run
 };
 
 /// The largest load of a system, and its bottlenecks.
@@ -82,7 +82,6 @@ struct CapacityReport {
   double wanted = 0;  ///< with the reserve
   Conditions conditions{};
   std::optional<UncertainAnswer> uncertain{};
-  std::optional<Reduction> reduction{};
   std::vector<Confirmation> confirmations{};  ///< in the order of their runs
   std::optional<double> confirmed{};          ///< the largest load that holds in one of them
   std::optional<Recovery> recovery{};

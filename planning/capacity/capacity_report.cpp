@@ -56,9 +56,6 @@ std::optional<double> CapacityReport::too_high() const {
   if (lowest && find_in(confirmations, *lowest, &Confirmation::load) != nullptr) {
     lowest.reset();  // the whole system has judged this load
   }
-  if (arithmetic && !slice.empty() && !conditions.survive.empty() && arithmetic->load > confirmed) {
-    lowest = std::min(lowest.value_or(HUGE_VAL), answer.parameter.at_least(arithmetic->load));
-  }
   for (const Confirmation& one : confirmations) {
     if (one.verdict == Verdict::kMissed) {
       lowest = std::min(lowest.value_or(one.load), one.load);

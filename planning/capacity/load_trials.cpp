@@ -29,7 +29,7 @@ CapacityTrial trial_of(const RunResult& result,
                       shortfall_of(result),
                       part_limits(result, plan, load),
                       result.bottleneck,
-                      size_of(result),
+                      summary_of(result),
                       load_point(load, result)};
   for (const PartLimit& limit : trial.limits) {
     const double full_at = load / std::max(limit.busy, limit.forecast);
@@ -43,16 +43,21 @@ CapacityTrial trial_of(const RunResult& result,
   return trial;
 }
 
-/// A script that fails in a trial with a `name` fails only that trial.
+/// A script that fails in a trial with a `name` fails only that trial. A load test runs as it is
+/// written, also at a load that overloads it.
 CapacityTrial trial_at(Trials& trials,
-                       CompiledScenario& scenario,
+                       const std::vector<std::string>& settings,
                        double load,
-                       const SearchWay& way,
+                       Standard standard,
                        const std::string& name) {
-  const bool is_short = way.has_short_runs && shorten_to_requests(scenario.plan);
   try {
-    CapacityTrial trial = trial_of(trials.run(scenario), scenario.plan, load, way.standard);
-    trial.is_short = is_short;
+    if (standard == Standard::kLoadTest) {
+      CompiledScenario scenario = trials.load(settings);
+      return trial_of(trials.run(scenario), scenario.plan, load, standard);
+    }
+    const auto [variant, result] = trials.run_trial(settings);
+    CapacityTrial trial = trial_of(result, variant.scenario.plan, load, standard);
+    trial.is_short = variant.size.is_short;
     return trial;
   } catch (const ScriptError& error) {
     if (name.empty()) {
@@ -61,6 +66,21 @@ CapacityTrial trial_at(Trials& trials,
     return trial_without_run(
         load, {.verdict = Verdict::kMissed}, trials.failed_in_script(name, error));
   }
+}
+
+/// Nothing if the load needs a run.
+std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole,
+                                                 const SurvivalTest& survival,
+                                                 double load) {
+  const std::optional<Shortfall> lack = shortfall_by_arithmetic(whole, survival.states(whole));
+  if (!lack) {
+    return std::nullopt;
+  }
+  return trial_without_run(load,
+                           {.verdict = verdict_by_arithmetic(*lack),
+                            .full_at = load / lack->full->busy,
+                            .has_run = false},
+                           *lack);
 }
 
 /// "the objectives hold at 345k/s, and are missed at 365k/s"; empty if no load is decided.
@@ -95,16 +115,6 @@ LoadPoint load_point(double load, const RunResult& result) {
   return {load, verdict_lines(result), sweep_row(0, {}, result)};
 }
 
-std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole, double load) {
-  const std::optional<FullPart> busiest = busiest_by_arithmetic(whole);
-  if (!busiest || busiest->busy <= kBusyMost || !whole.controls.empty()) {
-    return std::nullopt;
-  }
-  const Verdict verdict = verdict_of(finding_of(*busiest).kind, Standard::kPlan);
-  return trial_without_run(
-      load, {.verdict = verdict, .full_at = load / busiest->busy}, {.full = busiest});
-}
-
 void search_capacity(Trials& trials,
                      CapacityAnswer& answer,
                      double start,
@@ -112,34 +122,36 @@ void search_capacity(Trials& trials,
                      const SearchWay& way) {
   SurvivalTest survival(trials, way.survive);
   const LoadParameter& parameter = answer.parameter;
+  const bool is_plan = way.standard != Standard::kLoadTest;
   const auto announce = [&](const Capacity& found) {
     if (std::string text = bracket_text(answer, found); way.announces && !text.empty()) {
-      trials.announce(
-          {.has_run = true, .finding = std::move(text), .runs = runs_of(way.reduction)});
+      trials.announce({.has_run = true, .finding = std::move(text), .runs = "short runs"});
     }
   };
   const auto run = [&](double load) -> LoadTrial {
     const std::vector<std::string> all = joined(settings, parameter.settings(load));
-    std::optional<CompiledScenario> scenario;
+    std::optional<CapacityTrial> trial;
     try {
-      scenario = trials.load(all);
+      const ScenarioPlan whole = trials.whole_plan(all);
+      trial = is_plan ? trial_by_arithmetic(whole, survival, load) : std::nullopt;
+      if (!trial) {
+        static_cast<void>(trials.load(all));
+      }
     } catch (const ScenarioError&) {
       if (load == start) {
         throw;
       }
       return {.is_valid = false};  // beyond the bounds of a key
     }
-    std::optional<CapacityTrial> trial =
-        way.reduction ? trial_by_arithmetic(trials.whole_plan(all), load) : std::nullopt;
     if (!trial) {
       trial =
-          trial_at(trials, *scenario, load, way, load == start ? "" : "at " + answer.text(load));
-    }
-    if (!way.survive.empty()) {
-      add_failures_to(*trial, survival, all);
+          trial_at(trials, all, load, way.standard, load == start ? "" : "at " + answer.text(load));
+      if (!way.survive.empty()) {
+        add_failures_to(*trial, survival, all);
+      }
     }
     trials.tell("at " + answer.text(load), trial->judged.verdict);
-    if (answer.trials.empty() && !way.reduction) {
+    if (answer.trials.empty()) {
       announce(trial->judged.holds ? Capacity{.load = load, .lowest = {}, .highest = {}}
                                    : Capacity{.load = {}, .lowest = {}, .highest = load});
     }
@@ -147,14 +159,15 @@ void search_capacity(Trials& trials,
   };
   LoadSearch::Options options{.start = start,
                               .round = [&](double load) { return parameter.round(load); }};
-  if (way.standard != Standard::kLoadTest) {
-    options.precision = way.reduction ? 0.025 : options.precision;
-    options.precision_above = way.reduction ? 0.04 : 0.06;
+  if (is_plan) {
+    options.further = way.further;
+    options.precision = 0.025;
+    options.precision_above = 0.06;
     options.aim = kBusyMost - 0.015;
   }
   LoadSearch search(run, options);
   try {
-    answer.capacity = trials.reduced(way.reduction, [&search] { return search.find(); });
+    answer.capacity = search.find();
   } catch (const SearchStopped&) {
     announce(answer.capacity = search.found());
     throw;

@@ -8,7 +8,9 @@
 
 #include "planning/changing_load.h"
 #include "planning/faults/failure_cases.h"
+#include "planning/faults/fault_ranking.h"
 #include "planning/faults/fault_trials.h"
+#include "planning/faults/recovery.h"
 #include "planning/faults/trial_window.h"
 #include "planning/first_answers.h"
 #include "sim/base/ranges.h"
@@ -46,6 +48,8 @@ struct FailureTest {
   const FailureCase* failure;
   bool is_silent;
   std::string name;
+  bool follows_phases = false;  ///< both manners leave the same servers, so one of them is enough
+  Duration outage{0};           ///< at a lower load; 0 if it is unknown
   Sustained after{};
   Notices notices{};
   bool is_for_good = false;  ///< no slow process is left that could change its verdict
@@ -66,6 +70,40 @@ Sustained sustained_after(const FailureCase& failure, const FaultTrial& trial) {
     after.shortfall.stays_out = trial.outage.is_lasting && !trial.outage.lacks_effort;
   }
   return after;
+}
+
+/// Leaves out the tests that trials at a lower load show to be milder than others.
+void keep_worst_tests(Trials& trials, const FaultTrials& faults, std::vector<FailureTest>& tests) {
+  std::vector<const FailureCase*> failures;
+  for (const FailureTest& test : tests) {
+    add_once(failures, test.failure);
+  }
+  // Only the silent trial may be due, to follow its slow processes.
+  const bool has_both_manners = tests.size() == 2 * failures.size();
+  const std::optional<FaultTrials> light =
+      has_both_manners ? trials_for_ranking(faults, failures.size()) : std::nullopt;
+  if (!light) {
+    return;
+  }
+  std::vector<FaultRank> ranks(failures.size());
+  trials.run_side_by_side(failures.size(), [&](Trials& own, std::size_t index) {
+    const FaultTrial trial = light->branch(own).kill_both_ways(*failures[index]);
+    ranks[index] = rank_of(*light, *failures[index], trial);
+    return true;
+  });
+  const bool may_tip = may_stay_overloaded(faults.plan(), faults.healthy());
+  std::vector<FailureTest> kept;
+  for (const auto& [index, manner, is_milder] : cases_for_full_load(ranks, may_tip)) {
+    for (const FailureTest& test : tests) {
+      if (test.failure == failures[index] &&
+          (!manner || test.is_silent == (manner == HostFault::kPowerFailure))) {
+        kept.push_back(test);
+        kept.back().outage = is_milder ? 0s : ranks[index].outage;
+        kept.back().follows_phases = test.is_silent || manner;
+      }
+    }
+  }
+  tests = std::move(kept);
 }
 
 /// The load of a service after the worst loss of a region, if its other copies share all the work.
@@ -141,6 +179,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       healthy.verdict != Verdict::kMet) {
     return healthy;
   }
+  const Variants::WholeSystem whole(trials_);
   FaultTrials faults(trials_, settings, FaultTrials::Depth::kVerdictOnly);
   faults.run_healthy();
   Diagnostics diagnostics;
@@ -160,19 +199,21 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       const std::string name = failure.text() + (silent ? ", silent" : "");
       if ((!only_suspects || suspects_.contains({suspect_of(failure), silent})) &&
           (passed == nullptr || !passed->contains(confirms && silent ? for_good(name) : name))) {
-        tests.push_back({&failure, silent, name});
+        tests.push_back({&failure, silent, name, silent});
       }
     }
   }
+  keep_worst_tests(trials_, faults, tests);
   trials_.expect("Testing the failures",
                  faults.events_of_trial() * static_cast<double>(tests.size()));
   trials_.run_side_by_side(tests.size(), [&](Trials& own, std::size_t index) {
     FailureTest& test = tests[index];
     const FaultTrial trial =
-        faults.branch(own).kill(*test.failure,
-                                test.is_silent ? HostFault::kPowerFailure : HostFault::kCrash,
-                                {},
-                                confirms && test.is_silent);
+        faults.branch(own, test.outage)
+            .kill(*test.failure,
+                  test.is_silent ? HostFault::kPowerFailure : HostFault::kCrash,
+                  {},
+                  confirms && test.follows_phases);
     test.is_for_good = confirms || std::ranges::all_of(trial.result.slow_processes,
                                                        &SlowProcess::is_likely_harmless);
     test.after = sustained_after(*test.failure, trial);

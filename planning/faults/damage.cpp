@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "planning/faults/fault_trials.h"
+#include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
@@ -88,7 +89,7 @@ DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
 /// Some seconds of real time.
 Duration DamageTrials::affordable() const {
   constexpr double kEventsMax = 8e6;
-  const double seconds = kEventsMax / std::max(size_of(healthy_).events_per_second, 1.0);
+  const double seconds = kEventsMax / std::max(events_per_second(healthy_), 1.0);
   return std::chrono::ceil<std::chrono::seconds>(Law::to_duration(1e9 * seconds));
 }
 
@@ -112,7 +113,7 @@ Damage DamageTrials::measure(Trials& trials, const std::vector<Fault>& faults) c
     damage = observe(trials, schedule);
   }
   // The damage depends on the moment, such as the time until the next health check.
-  const double events = 2 * size_of(healthy_).events_per_second *
+  const double events = 2 * events_per_second(healthy_) *
                         to_seconds(first_fault_ + schedule.held + schedule.afterwards);
   const double repetitions = std::clamp(std::floor(kEventsWanted / events), 1.0, kRepetitionsMax);
   for (schedule.repetition = 1; static_cast<double>(schedule.repetition) < repetitions;

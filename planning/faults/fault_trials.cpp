@@ -10,6 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "planning/changing_load.h"
+#include "planning/faults/outage_rules.h"
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
 #include "sim/base/numbers.h"
@@ -17,7 +19,6 @@
 #include "sim/base/units.h"
 #include "sim/model/load_parameter.h"
 #include "sim/model/system_model.h"
-#include "sim/model/timeline_moves.h"
 #include "sim/run/risks.h"
 #include "sim/spec/address_book.h"
 #include "sim/stats/usual_service.h"
@@ -31,99 +32,6 @@ constexpr std::int64_t kHealthyEventsMax = 2'000'000;
 constexpr std::int64_t kFaultyEventsMax = 5 * kHealthyEventsMax;
 constexpr std::int64_t kAnyEvents = std::numeric_limits<std::int64_t>::max();
 constexpr Duration kFirstLook = 10s;
-/// If others take over, some requests still fail while callers find out which instance is dead.
-constexpr double kStrayShare = 0.02;
-/// With a greater loss, the other instances do not take over.
-constexpr double kTakeOverShare = 0.25;
-
-bool belongs_to(const std::string& address, const std::string& name) {
-  return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
-}
-
-Notices notices_on(const FaultTrial& trial, const TrialCourse& course) {
-  const Outage& outage = trial.outage;
-  Notices notices;
-  if (trial.sustained == Verdict::kMet && outage.failed + outage.slow > 0 &&
-      course.timers().late_probes > outage.observed) {
-    notices.add(
-        NoticeCode::kUnjudged,
-        "the outage",
-        worded("Not judged: callers may try the dead part again after {after}, when the trial has "
-               "ended. If they probe it with requests, its outage repeats each time",
-               {{"after", reports::exact_duration(course.timers().late_probes.count())}}));
-  }
-  if (trial.sustained == Verdict::kMet && outage.drains_in > 0s) {
-    notices.add(
-        NoticeCode::kUnjudged,
-        "the backlog",
-        "Not judged: the lag after a backlog has drained. It was still shrinking when the trial "
-        "ended, so its end is extrapolated; more --effort follows it further");
-  }
-  notices.merge(course.notices());
-  notices.merge(trial.result.notices);
-  return notices;
-}
-
-std::set<std::string> objectives_on_outage(const ScenarioPlan& plan) {
-  std::set<std::string> texts;
-  for (const Expectation& objective : plan.expectations) {
-    if (covers_outage(objective.measure)) {
-      texts.insert(objective.text);
-    }
-  }
-  return texts;
-}
-
-/// Gives a long outage its cause, and judges it by the user's limit.
-void judge_length(const FailureCase& failure, const TrialCourse& course, FaultTrial& trial) {
-  const Outage& outage = trial.outage;
-  if (trial.sustained != Verdict::kMissed && outage.length > failure.outage_max) {
-    trial.sustained = Verdict::kMissed;
-    trial.shortfall = {
-        .unmet = ExpectationResult{.text = "outage <= " + format_quantity(failure.outage_max),
-                                   .value = static_cast<double>(outage.length.count()),
-                                   .comparison = "<=",
-                                   .limit = static_cast<double>(failure.outage_max.count()),
-                                   .unit = "ns",
-                                   .verdict = Verdict::kMissed},
-        .run = course.last_harm()};
-  } else if (trial.sustained == Verdict::kMet && outage.is_long()) {
-    trial.shortfall.run = course.last_harm();
-  }
-}
-
-/// True if the faults were meant for a zone or a region without servers.
-bool has_no_victim(const RunResult& result) {
-  const auto is_missed = [](const TimelineEvent& event) { return event.outcome.is_missed(); };
-  return std::ranges::any_of(result.timeline, is_missed) &&
-         std::ranges::none_of(result.timeline, &TimelineEvent::is_fault);
-}
-
-}  // namespace
-
-bool is_silent(const Experiment& experiment) {
-  return find_in(experiment.faults, HostFault::kPowerFailure, &Fault::manner) != nullptr;
-}
-
-Time time_for_shrinking(const ScenarioPlan& plan) {
-  std::vector<TimelineMove> moves = moves_of(plan);
-  std::erase_if(moves, [&plan](const TimelineMove& one) {
-    return plan.keys.timeline[one.entry].when.lasting.has_value();
-  });
-  return end_of_shrinking(moves);
-}
-
-Time time_of_failure(const ScenarioPlan& plan) {
-  Time last = std::max(plan.keys.run.warm_up.length, time_for_shrinking(plan));
-  for (const TimelineEntry& entry : plan.keys.timeline) {
-    if (entry.kind->traits.is_planned && entry.when.at && !entry.when.lasting) {
-      last = std::max(last, *entry.when.at);
-    }
-  }
-  return in_whole_seconds(last) + 2s;
-}
-
-namespace {
 
 /// The first estimate of a test assumes a short outage. Small systems need no correction.
 void expect_wait(const Trials& trials, const FailureCase& failure, double events) {
@@ -136,6 +44,10 @@ void expect_wait(const Trials& trials, const FailureCase& failure, double events
 
 }  // namespace
 
+bool is_silent(const Experiment& experiment) {
+  return find_in(experiment.faults, HostFault::kPowerFailure, &Fault::manner) != nullptr;
+}
+
 FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth)
     : trials_(&trials),
       settings_(std::move(settings)),
@@ -146,10 +58,55 @@ FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Dept
       topology_(topology_of(Traffic(plan_))),
       warm_up_(depth == Depth::kServiceOnly ? 0s : in_whole_seconds(plan_.keys.run.warm_up.length)),
       failure_time_(time_of_failure(plan_)) {
-  if (const std::optional<Settling>& times = trials.settling();
-      times && times->is_proven && is_steady(plan_)) {
-    stretch_ = in_whole_seconds(plan_.keys.run.duration - plan_.keys.run.warm_up.length);
-    failure_time_ = std::min(failure_time_, warm_up_ + *stretch_);
+  const LeastRun least = least_run(plan_, trials.needs());
+  if (depth != Depth::kServiceOnly && least.duration - least.warm_up < kFirstLook / 2) {
+    stretch_ = in_whole_seconds(least.duration - least.warm_up);
+    // A planned change keeps its time.
+    if (failure_time_ <= warm_up_ + 2s) {
+      warm_up_ =
+          std::min<Duration>(warm_up_,
+                             std::max(std::chrono::floor<std::chrono::seconds>(least.warm_up),
+                                      std::chrono::seconds{1}));
+      failure_time_ = warm_up_ + std::min<Duration>(*stretch_, 2s);
+    }
+  }
+}
+
+std::optional<FaultTrials> FaultTrials::at_lower_load(double share) const {
+  const ScenarioPlan whole = trials_->whole_plan(settings_);
+  Diagnostics diagnostics;
+  const std::optional<LoadParameter> load = LoadParameter::find(whole, "load", diagnostics);
+  if (!load) {
+    return std::nullopt;
+  }
+  std::vector<std::string> settings =
+      joined(settings_, load->settings(load->round(share * load->value())));
+  const SystemModel model(plan_);
+  const Traffic peak = Traffic::at_peak(plan_);
+  for (const ComponentModel& fleet : model.components()) {
+    if (const Control* const scaler = autoscaler_of(plan_, fleet.name())) {
+      add_once(
+          settings,
+          fmt::format(
+              "{}.from={:.0f}", model.find(scaler->name)->key, peak.instances(*fleet.part).times));
+    }
+  }
+  try {
+    FaultTrials light(*trials_, std::move(settings), depth_);
+    light.load_share_ = requests_of(Traffic::at_peak(light.plan_)) / requests_of(peak);
+    if (!(light.load_share_ < 2 * share)) {
+      return std::nullopt;  // the parameter is not the load, or only a part of it
+    }
+    // The length of an outage depends on the moment, such as the time until the next probe.
+    light.warm_up_ = warm_up_;
+    light.failure_time_ = failure_time_;
+    light.stretch_ =
+        stretch_ ? std::optional<Duration>(std::max<Duration>(*stretch_, 4s)) : std::nullopt;
+    light.is_ranking_ = true;
+    light.run_healthy();
+    return light;
+  } catch (const ScenarioError&) {
+    return std::nullopt;  // another key needs the written load or size
   }
 }
 
@@ -169,10 +126,14 @@ CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
   return scenario;
 }
 
+Time FaultTrials::end_of_healthy_run() const {
+  return stretch_ ? std::max(failure_time_, warm_up_ + *stretch_) : failure_time_ + kFirstLook;
+}
+
 /// It goes on until it has seen the rare operations too.
 RunResult FaultTrials::run_without_faults(bool traces) {
   constexpr double kEventsForRareRequests = 500'000;
-  const Time first = stretch_ ? failure_time_ : failure_time_ + kFirstLook;
+  const Time first = end_of_healthy_run();
   const bool is_brief = depth_ == Depth::kServiceOnly;
   const auto next = [&](Time now, const Pacing::Look& look) -> std::optional<Time> {
     if (now > first || is_brief) {
@@ -189,7 +150,7 @@ RunResult FaultTrials::run_without_faults(bool traces) {
 }
 
 void FaultTrials::run_healthy() {
-  const Time until = stretch_ ? failure_time_ : failure_time_ + kFirstLook;
+  const Time until = end_of_healthy_run();
   try {
     healthy_ = run_without_faults(true);
   } catch (const SearchStopped& stopped) {
@@ -226,10 +187,9 @@ RunResult FaultTrials::run_without_failure() {
   return control;
 }
 
-double FaultTrials::events_of_trial() const {
-  constexpr Duration kUsualOutage = 5s;
+double FaultTrials::events_of_trial(Duration outage) const {
   return static_cast<double>(compared_.events) / to_seconds(compared_.simulated()) *
-         to_seconds(failure_time_ + kUsualOutage + measured_);
+         to_seconds(failure_time_ + outage + measured_);
 }
 
 /// Events are roughly proportional to the load.
@@ -296,17 +256,21 @@ void FaultTrials::run_trial(const FailureCase& failure,
                      compared_,
                      {.depth = depth_,
                       .fault = failure_time_,
-                      .allowed = allowed_share(failure),
+                      .allowed = allowed_share(plan_, topology_, failure, depth_),
                       .kills_shard = std::ranges::any_of(failure.addresses, is_shard),
                       .measured = measured_,
                       .filling = stretch_ ? std::max<Duration>(measured_, 4s) : 8 * measured_,
-                      .effort = trials_->further_events()});
+                      .effort = trials_->further_events(),
+                      .outage_max = failure.outage_max,
+                      .expected = expected_outage_,
+                      .only_ranks = is_ranking_});
   course.on_long_wait = [&](double events) { expect_wait(*trials_, failure, events); };
   const Pacing pacing = course.pacing();
   trial.result =
       depth_ == Depth::kServiceOnly
           ? trials_->run_once(scenario, kFaultyEventsMax, &pacing)
-          : trials_->follow(scenario, pacing, [&course] { return course.is_decided(); }, confirms);
+          : trials_->follow(
+                scenario, pacing, [&] { return is_ranking_ || course.is_decided(); }, confirms);
   Outage& outage = trial.outage = course.outage(trial.result, compared_);
   // The first run without faults is too short to know rare failures, and has other settings.
   if (depth_ == Depth::kObjectives && outage.still_harmed > 0 &&
@@ -423,27 +387,6 @@ void FaultTrials::find_cause_of_delay(const std::vector<std::string>& settings, 
   trial.shortfall.run = summary_of(trials_->run_once(
       load(joined(settings, {objective}), trial.experiment, result.warm_up, result.duration),
       kAnyEvents));
-}
-
-/// The share of requests that may stay without an answer: none if nothing can replace a killed
-/// instance, and less than half of the share of one instance otherwise.
-double FaultTrials::allowed_share(const FailureCase& failure) const {
-  double allowed = depth_ == Depth::kServiceOnly ? kTakeOverShare : kStrayShare;
-  for (const Expectation& objective : plan_.expectations) {
-    if (objective.measure.function == "error_rate" && !describes_phase(objective)) {
-      allowed = std::max(allowed, std::min(objective.limit.value, kTakeOverShare));
-    }
-  }
-  for (const std::string& address : failure.addresses) {
-    for (std::size_t part = 0; part < topology_.instances.size(); ++part) {
-      const auto& [all, lone] = topology_.instances[part];
-      if (belongs_to(address, plan_.parts[part].name) && !all.empty()) {
-        const bool is_lone = lone.size() == all.size() || std::ranges::count(lone, address) > 0;
-        allowed = std::min(allowed, is_lone ? 0 : 0.5 / static_cast<double>(all.size()));
-      }
-    }
-  }
-  return allowed;
 }
 
 }  // namespace napkin::planning

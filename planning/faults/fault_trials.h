@@ -29,13 +29,6 @@ struct FaultTrial {
   Shortfall shortfall{};
 };
 
-/// Until this time a trial skips the copies of planned moves, so that its failure hits the smaller
-/// fleet that they leave. 0 if no fleet becomes smaller.
-[[nodiscard]] Time time_for_shrinking(const ScenarioPlan& plan);
-
-/// A failure comes after the warm-up, and after the planned changes that stay.
-[[nodiscard]] Time time_of_failure(const ScenarioPlan& plan);
-
 /// Kills parts of a system for good, each failure in runs of its own, and compares with a run
 /// without faults. `plan --survive` and `graph` both use these trials.
 ///
@@ -52,12 +45,17 @@ class FaultTrials {
   void run_healthy();
 
   /// A copy for another thread, which runs on a branch of the trials. Branches do not change each
-  /// other's results.
-  [[nodiscard]] FaultTrials branch(Trials& trials) const {
+  /// other's results. `outage` is the expected one of its trials, if a ranking has shown it.
+  [[nodiscard]] FaultTrials branch(Trials& trials, Duration outage = {}) const {
     FaultTrials copy = *this;
+    copy.expected_outage_ = outage;
     copy.trials_ = &trials;
     return copy;
   }
+
+  /// The same trials with this share of the load, on the fleet that the whole load needs. They have
+  /// had their healthy run. Nothing if the scenario's load cannot be scaled.
+  [[nodiscard]] std::optional<FaultTrials> at_lower_load(double share) const;
 
   /// A short run at the time of the failure, but without it. It has the objectives, and runs on as
   /// `check` does. Call it after `run_healthy`.
@@ -78,8 +76,10 @@ class FaultTrials {
 
   [[nodiscard]] Time failure_time() const { return failure_time_; }
 
-  /// The events of one trial whose outage is short, roughly. Call it after `run_healthy`.
-  [[nodiscard]] double events_of_trial() const;
+  /// The events of one trial with such an outage, roughly. Call it after `run_healthy`.
+  [[nodiscard]] double events_of_trial(Duration outage = 5s) const;
+
+  [[nodiscard]] const ScenarioPlan& plan() const { return plan_; }
 
   /// The run without faults, with the load of the scenario.
   [[nodiscard]] const RunResult& healthy() const { return healthy_; }
@@ -92,13 +92,13 @@ class FaultTrials {
                                       const Experiment& experiment,
                                       Time since,
                                       Time until) const;
+  [[nodiscard]] Time end_of_healthy_run() const;
   [[nodiscard]] RunResult run_without_faults(bool traces);
   void reduce_load(double share);
   void run_trial(const FailureCase& failure,
                  const std::vector<std::string>& further,
                  bool confirms,
                  FaultTrial& trial);
-  [[nodiscard]] double allowed_share(const FailureCase& failure) const;
   [[nodiscard]] const RunResult& calm_run(const std::vector<std::string>& settings,
                                           Duration length);
   [[nodiscard]] bool fails_without_fault(const std::vector<std::string>& settings,
@@ -126,9 +126,12 @@ class FaultTrials {
   Topology topology_;
   Time warm_up_;
   Time failure_time_;
-  std::optional<Duration> stretch_;  // of a large system whose calendar needs only a short one
-  Duration measured_{0};             // the shortest stretch that gives a verdict
+  // The stretch that a verdict needs, if the load is so high that it is short.
+  std::optional<Duration> stretch_;
+  Duration measured_{0};  // the shortest stretch that gives a verdict
   double load_share_ = 1;
+  Duration expected_outage_{0};
+  bool is_ranking_ = false;  // its trials only time the outages
   RunResult healthy_;
   RunResult compared_;  // without faults, and with the load of the trials
   std::shared_ptr<CalmRuns> shared_ = std::make_shared<CalmRuns>();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
 
 #include <fmt/format.h>
@@ -9,7 +10,9 @@
 
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/connection_checks.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 #include "sim/stats/fullness.h"
 
@@ -21,12 +24,15 @@ bool can_rise(const ComponentModel& component) {
   return component.load && !component.load->factor_setting.empty();
 }
 
-/// True if a call to one of these components waits for a resource that a burst would fill. Nobody
-/// waits for the consumers of a queue.
+/// A burst fills a resource that is busier than this.
+constexpr double kFillsInBurst = 0.4;
+
+/// True if a call to one of these components waits for a resource that is busier than `level`.
+/// Nobody waits for the consumers of a queue.
 bool reaches_busy_part(const ScenarioPlan& plan,
                        const RunResult& calm,
-                       std::vector<std::string> reached) {
-  constexpr double kFillsInBurst = 0.4;
+                       std::vector<std::string> reached,
+                       double level) {
   for (std::size_t next = 0; next < reached.size(); ++next) {
     const auto* const component = find_in(calm.components, reached[next], &ComponentResult::name);
     const ScenarioPlan::Part* const part = plan.find_part(reached[next]);
@@ -35,8 +41,7 @@ bool reaches_busy_part(const ScenarioPlan& plan,
     }
     const bool is_queue = !part->plan.profile.measured_in_background.empty();
     const auto is_busy = [&](const ResourceResult& one) {
-      return level_of(calm, one) > kFillsInBurst &&
-             (!is_queue || one.role == ResourceRole::kHardware);
+      return level_of(calm, one) > level && (!is_queue || one.role == ResourceRole::kHardware);
     };
     for (const InstanceResult& instance : component->instances) {
       if (std::ranges::any_of(instance.resources, is_busy)) {
@@ -53,6 +58,75 @@ bool reaches_busy_part(const ScenarioPlan& plan,
     }
   }
   return false;
+}
+
+/// True if the run has found a resource busy whose load arithmetic cannot calculate.
+bool has_busy_unknown(const ScenarioPlan& plan, const RunResult& calm) {
+  const std::vector<std::string> unknown = steady_loads(Traffic::at_peak(plan)).unknown;
+  for (const ComponentResult& component : calm.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        if (level_of(calm, resource) > kFillsInBurst &&
+            find_in(unknown, component.name + "." + resource.name) != nullptr) {
+          return true;
+        }
+      }
+    }
+  }
+  return false;
+}
+
+/// The time that a burst needs to leave the system overloaded; nothing if it cannot. A fault also
+/// turns all attempts loose on a part, so it needs less load than a burst.
+std::optional<Duration> time_to_tip(const SystemModel& model,
+                                    const RunResult& calm,
+                                    bool by_fault) {
+  constexpr Duration kLeast = 5s;
+  constexpr Duration kOfQueue = 20s;
+  const ScenarioPlan& plan = model.plan();
+  std::optional<Duration> length;
+  const auto overbooks = [&](const OverbookedServer& one) {
+    return by_fault || reaches_busy_part(plan, calm, {one.part->name}, kFillsInBurst);
+  };
+  if (has_busy_unknown(plan, calm) || std::ranges::any_of(overbooked_servers(plan), overbooks)) {
+    length = kLeast;
+  }
+  for (const ComponentModel& component : model.components()) {
+    if (!component.profile().measured_in_background.empty()) {
+      length = std::max(length.value_or(0s), kOfQueue);
+    }
+    for (const CallModel& call : component.calls) {
+      const double attempts = 1 + static_cast<double>(call.retries.value);
+      if (attempts > 1 &&
+          reaches_busy_part(plan,
+                            calm,
+                            call.callees.empty() ? std::vector{component.name()} : call.callees,
+                            by_fault ? std::min(kFillsInBurst, 1 / attempts) : kFillsInBurst)) {
+        length = std::max(length.value_or(kLeast), call.timeout ? 3 * call.timeout->value : 0s);
+      }
+    }
+  }
+  return length;
+}
+
+/// The time after a burst in which its calls may still be repeated, or a rule may act on it.
+Duration aftermath_of_burst(const SystemModel& model) {
+  constexpr Duration kShortest = 20s;
+  constexpr Duration kLongest = 90s;
+  double seconds = model.plan().controls.empty() ? 0 : to_seconds(kLongest);
+  for (const ComponentModel& component : model.components()) {
+    for (const CallModel& call : component.calls) {
+      const auto retries = static_cast<double>(call.retries.value);
+      const double timeout = call.timeout ? to_seconds(call.timeout->value) : 0;
+      const double waits =
+          std::ldexp(to_seconds(component.retry_wait), static_cast<int>(std::min(retries, 30.0)));
+      seconds = std::max(seconds, retries > 0 ? (1 + retries) * timeout + waits : timeout);
+    }
+    for (const FailureThreshold& rule : component.thresholds) {
+      seconds = std::max(seconds, to_seconds(rule.lasts + rule.window));
+    }
+  }
+  return std::max(kShortest, Law::to_duration(1e9 * std::min(2 * seconds, to_seconds(kLongest))));
 }
 
 /// The change of a backlog in standard deviations of a random walk.
@@ -92,16 +166,16 @@ std::optional<double> drift_of_full_parts(const RunResult& result, Time since) {
   return most;
 }
 
-/// Whether an operation recovers, by its requests from `since` on. The burst began at `start`.
+/// Whether an operation recovers, by its requests from `since` on. Before the burst, the share
+/// `usual` of them had no answer.
 Verdict recovery_of(const RunResult& result,
                     const OperationResult& operation,
-                    Time start,
+                    double usual,
                     Time since,
                     bool is_last_look) {
   constexpr double kLostMax = 0.02;
   constexpr double kClear = 2.5;
   const SpanRequests late = requests_between(operation, since, result.duration);
-  const double usual = requests_between(operation, result.warm_up, start).share();
   const bool is_down = excess_of(late, usual) > kLostMax * late.arrived;
   std::optional<double> drift = drift_of_full_parts(result, since);
   if (operation.in_background) {
@@ -129,10 +203,12 @@ std::optional<Shortfall> collapse_in_runs(Trials& trials,
                                           const std::vector<std::string>& settings,
                                           const Burst& burst) {
   constexpr std::uint64_t kEventsEnough = 1'000'000;
-  constexpr std::int64_t kEventsMax = 200'000'000;
+  constexpr Duration kLookAfterBurst = 10s;
+  constexpr Duration kPatience = 90s;
   const ScenarioPlan plan = trials.load(settings).plan;
   const SystemModel model(plan);
-  const Time calm = std::chrono::ceil<std::chrono::seconds>(plan.keys.run.warm_up.length);
+  const Time calm =
+      std::chrono::ceil<std::chrono::seconds>(least_run(plan, trials.needs()).warm_up);
   const Time start = calm + 3s;
   std::vector<std::string> entries;
   for (const ComponentModel& component : model.components()) {
@@ -147,47 +223,58 @@ std::optional<Shortfall> collapse_in_runs(Trials& trials,
   const KeyChange timeline{"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
   const std::vector<std::string> all =
       joined(settings, settings_of(joined(model.without_spikes(), {timeline})));
-  // Most systems recover at once, which a short run shows.
-  for (Duration after = 10s;; after = std::max<Duration>(4 * after, 90s)) {
-    const Time end = start + burst.length + after;
-    CompiledScenario scenario = trials.load_for(all, {}, calm, end);
-    scenario.plan.expectations.clear();
-    trials.expect("Testing a burst", events_of_run(scenario.plan));
-    const RunResult result = trials.run_once(std::move(scenario), kEventsMax);
-    const bool is_first = after == 10s;
-    const bool is_last = !is_first && (after > 20min || result.events > kEventsEnough);
-    const auto verdicts = collected(result.operations, [&](const OperationResult& one) {
-      return recovery_of(result, one, start, end - (is_first ? 6s : after / 3), is_last);
-    });
-    if (result.complete && std::ranges::count(verdicts, Verdict::kMet) == std::ssize(verdicts)) {
-      return std::nullopt;
+  const Time over = start + burst.length;
+  const Duration aftermath = aftermath_of_burst(model);
+  std::vector<double> usual;
+  bool recovers = false;
+  // Most systems recover at once. A backlog that still grows after the aftermath will not shrink.
+  const auto next = [&](Time now, const Pacing::Look& look) -> std::optional<Time> {
+    const RunResult run = look();
+    const Duration after = now - over;
+    if (after == kLookAfterBurst) {
+      usual = collected(run.operations, [&](const OperationResult& one) {
+        return requests_between(one, calm, start).share();
+      });
     }
-    if (!result.complete || (!is_first && find_in(verdicts, Verdict::kMissed) != nullptr)) {
-      return Shortfall{.overload = shortfall_of(result).overload,
-                       .burst = burst.length,
-                       .run = summary_of(result)};
+    usual.resize(run.operations.size());
+    const Time since = now - std::max<Duration>(after / 3, 6s);
+    const bool is_last = after >= kPatience && (after > 20min || run.events > kEventsEnough);
+    const bool is_full = drift_of_full_parts(run, since).has_value();
+    bool is_lost = false;
+    recovers = true;
+    for (std::size_t index = 0; index < usual.size(); ++index) {
+      const Verdict verdict = recovery_of(run, run.operations[index], usual[index], since, is_last);
+      recovers = recovers && verdict == Verdict::kMet;
+      is_lost =
+          is_lost || (verdict == Verdict::kMissed && after >= (is_full ? aftermath : kPatience));
     }
+    const Duration later = after < aftermath   ? aftermath
+                           : after < kPatience ? kPatience
+                                               : 4 * after;
+    return recovers || is_lost ? std::nullopt : std::optional(over + later);
+  };
+  const Pacing pacing{.first_pause = over + kLookAfterBurst, .next_pause = next};
+  CompiledScenario scenario = trials.load_for(all, {}, calm, pacing.first_pause);
+  scenario.plan.expectations.clear();
+  trials.expect("Testing a burst", burst.times * events_of_run(scenario.plan));
+  const RunResult result =
+      trials.run_once(scenario, std::numeric_limits<std::int64_t>::max(), &pacing);
+  if (recovers) {
+    return std::nullopt;
   }
+  return Shortfall{
+      .overload = shortfall_of(result).overload, .burst = burst.length, .run = summary_of(result)};
 }
 
 }  // namespace
 
+bool may_stay_overloaded(const ScenarioPlan& plan, const RunResult& calm) {
+  return time_to_tip(SystemModel(plan), calm, true).has_value();
+}
+
 std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) {
   const SystemModel model(plan);
-  std::optional<Duration> length;
-  for (const ComponentModel& component : model.components()) {
-    if (!component.profile().measured_in_background.empty()) {
-      length = std::max<Duration>(length.value_or(0s), 20s);
-    }
-    for (const CallModel& call : component.calls) {
-      if (call.retries.value > 0 &&
-          reaches_busy_part(
-              plan, calm, call.callees.empty() ? std::vector{component.name()} : call.callees)) {
-        length =
-            std::max<Duration>(length.value_or(5s), call.timeout ? 3 * call.timeout->value : 0s);
-      }
-    }
-  }
+  const std::optional<Duration> length = time_to_tip(model, calm, false);
   if (!length || std::ranges::none_of(model.components(), can_rise)) {
     return std::nullopt;
   }
@@ -197,9 +284,9 @@ std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) 
 std::optional<Shortfall> collapse_after(Trials& trials,
                                         const std::vector<std::string>& settings,
                                         const Burst& burst) {
+  const Variants::WholeSystem whole(trials);
   try {
-    return trials.reduced(trials.reduction_for(settings, Likeness::kBusyParts),
-                          [&] { return collapse_in_runs(trials, settings, burst); });
+    return collapse_in_runs(trials, settings, burst);
   } catch (const ScriptError& error) {
     return trials.failed_in_script("of a burst " + name_of_trial(settings), error);
   }

@@ -18,13 +18,17 @@ struct Burst {
   double times = 2;    ///< relative to the load of the variant
 };
 
-/// Nothing if the system has no queue and repeats no call to a part that a burst would fill, or if
-/// no load can rise. `calm` is a run without the burst.
+/// True if a system may stay overloaded although arithmetic finds room in it: it has consumers, its
+/// attempts may exceed the capacity of a part, its pools exceed a limit on connections, or only a
+/// run shows the load of a busy resource. `calm` is a run without a fault.
+[[nodiscard]] bool may_stay_overloaded(const ScenarioPlan& plan, const RunResult& calm);
+
+/// Nothing if a burst would fill no part that may stay overloaded, or if no load can rise. `calm`
+/// is a run without the burst.
 [[nodiscard]] std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm);
 
 /// Runs the variant with a burst instead of its faults and spikes. Nothing if it recovers: it
-/// answers as before, or its backlog shrinks. A large system runs as a slice if all parts that the
-/// burst can fill have the same load there.
+/// answers as before, or its backlog shrinks.
 [[nodiscard]] std::optional<Shortfall> collapse_after(Trials& trials,
                                                       const std::vector<std::string>& settings,
                                                       const Burst& burst);

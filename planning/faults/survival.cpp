@@ -6,74 +6,26 @@
 #include <map>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "planning/faults/case_trials.h"
 #include "planning/faults/conditions.h"
+#include "planning/faults/trial_window.h"
 #include "planning/first_answers.h"
-#include "planning/range_effects.h"
 #include "planning/settled_start.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/model/load_parameter.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
 namespace {
 
-Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
-  const RunResult& result = trial.result;
-  double failed = 0;
-  double completed = 0;
-  for (const OperationResult& operation : result.operations) {
-    failed += static_cast<double>(operation.failures.total(Time{0}, result.duration));
-    completed += static_cast<double>(operation.completions.total(Time{0}, result.duration));
-  }
-  return {.failure = failure,
-          .verdict = trial.sustained,
-          .failed = failed / std::max(failed + completed, 1.0),
-          .outage = trial.outage,
-          .shortfall = trial.shortfall,
-          .experiment = trial.experiment,
-          .notices = result.notices.only(&Notice::is_remark),
-          .runs = result.replications};
-}
-
-/// Simulates a failure. An uncertain input makes the verdict inconclusive if one of its ends
-/// changes it.
-Survival judge(FaultTrials& faults,
-               const std::vector<ValueRange>& ranges,
-               const FailureCase& failure,
-               bool confirms) {
-  Survival survival = survival_of(failure, faults.kill_both_ways(failure, {}, confirms));
-  for (const ValueRange& range : ranges) {
-    const auto [lowest, highest] = ends_of(range);
-    for (const std::string& end : {lowest, highest}) {
-      const Verdict other = faults.kill_both_ways(failure, {end}, confirms).sustained;
-      if (other != survival.verdict) {
-        survival.verdict = Verdict::kInconclusive;
-        survival.decisive = end;
-        return survival;
-      }
-    }
-  }
-  return survival;
-}
-
-Survival as_for(const FailureCase& failure, Survival equal) {
-  equal.same_as = std::exchange(equal.failure, failure).text();
-  equal.runs = 0;
-  for (std::size_t index = 0; index < failure.addresses.size(); ++index) {
-    equal.experiment.faults[index].target = failure.addresses[index];
-  }
-  return equal;
-}
-
 /// The first failure stands for the others, unless its verdict is close.
 JudgedCase judge_equals(const Trials& trials,
                         const FaultTrials& faults,
                         const std::vector<FailureCase>& failures,
-                        bool confirms) {
+                        const CaseJudge& judge) {
   Trials own = trials.branch();
   FaultTrials own_faults = faults.branch(own);
   std::vector<Survival> all;
@@ -82,46 +34,14 @@ JudgedCase judge_equals(const Trials& trials,
       if (!all.empty() && all.front().runs == 1) {
         all.push_back(as_for(failure, all.front()));
       } else {
-        all.push_back(judge(own_faults, own.ranges(), failure, confirms));
-        own.tell("without " + failure.text(), all.back().verdict);
+        all.push_back(judge(own_faults, failure));
+        own.tell(
+            (all.back().load_share < 1 ? "at a lower load, without " : "without ") + failure.text(),
+            all.back().verdict);
       }
     }
   });
   return {std::move(all), own.effort(), own.highest_load(), own.stop_reason()};
-}
-
-Guess answer_about(const FailureCase& failure, Verdict verdict, std::string runs) {
-  return {.has_run = true,
-          .finding = fmt::format("it {} the loss of {}",
-                                 verdict == Verdict::kMet      ? "survives"
-                                 : verdict == Verdict::kMissed ? "does not survive"
-                                                               : "may or may not survive",
-                                 failure.text()),
-          .runs = std::move(runs)};
-}
-
-/// Announces what the first failure does to a slice of a large system.
-void look_at_first_failure(Trials& trials,
-                           const std::vector<std::string>& load,
-                           const std::string& question) {
-  const std::optional<FirstLook> look = trials.first_look(load);
-  if (!look || look->reduction.slice.empty()) {
-    return;
-  }
-  trials.reduced(look->reduction, [&] {
-    Diagnostics outside;  // the slice may lack the named instances
-    const std::vector<FailureCase> cases =
-        read_failure_cases(
-            trials.load(load).plan, look->result, question, outside, Sampling::kBusiest)
-            .cases;
-    if (cases.empty() || !outside.empty()) {
-      return;
-    }
-    FaultTrials faults(trials, load, FaultTrials::Depth::kVerdictOnly);
-    faults.run_healthy();
-    const Verdict verdict = faults.kill(cases.front(), HostFault::kCrash).sustained;
-    trials.announce(answer_about(cases.front(), verdict, runs_of(look->reduction)));
-  });
 }
 
 bool misses_later(const RunResult& control) {
@@ -185,7 +105,10 @@ void add_cases(Trials& trials,
     trials.add_runs(one.effort, one.highest_load);
     if (group == 0 && !one.survivals.empty()) {
       const Survival& first = one.survivals.front();
-      trials.note_answer(answer_about(first.failure, first.verdict, "the first trials"));
+      trials.note_answer(
+          answer_about(first.failure,
+                       first.verdict,
+                       first.load_share < 1 ? "trials at a lower load" : "the first trials"));
     }
     stop_reason = stop_reason.empty() ? one.stop_reason : stop_reason;
     report.unjudged += groups[group].size() - one.survivals.size();
@@ -196,6 +119,27 @@ void add_cases(Trials& trials,
   report.cases = collected(by_index, [](const auto& one) { return one.second; });
   if (!stop_reason.empty()) {
     throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});
+  }
+}
+
+/// A run that is too short for a queue to build up does not overrule arithmetic. The share of a hot
+/// key is known only if the failure hits all shards alike.
+void apply_arithmetic(const ScenarioPlan& plan, SurvivalReport& report) {
+  const SystemModel model(plan);
+  for (Survival& one : report.cases) {
+    if (one.verdict != Verdict::kMet) {
+      continue;
+    }
+    const std::vector<SystemState> left{
+        state_without(model, one.failure.addresses, sizes_after_timeline(model))};
+    const auto is_certain = [&one](const StateLoad& load) {
+      return load.resource.servers || one.failure.group == "zone";
+    };
+    if (std::ranges::any_of(too_busy(plan, left), is_certain)) {
+      one.verdict = Verdict::kInconclusive;
+      one.shortfall = shortfall_by_arithmetic(plan, left).value();
+      one.shortfall.calculated.front().state.clear();  // the case names it
+    }
   }
 }
 
@@ -237,6 +181,7 @@ SurvivalReport find_survival(Trials& trials,
   const FailureCases asked = read_failure_cases(
       scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics);
   diagnostics.throw_if_any();  // before the first run
+  constexpr double kCostlyTrial = 1e6;
   const bool limits_outage = asked.cases.front().outage_max != Duration::max();
   SurvivalTest(trials, question).announce_busiest(load);
   SurvivalReport report{.question = question,
@@ -244,13 +189,12 @@ SurvivalReport find_survival(Trials& trials,
                         .slice = trials.slice(),
                         .settled = settled_settings(trials.whole_plan(load))};
   trials.until_stopped([&] {
-    look_at_first_failure(trials, load, question);
     FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
     report.failure_time = faults.failure_time();
     faults.run_healthy();
     // In a large fleet, each further instance costs much. It differs mainly in the length of its
     // outage, which depends on the moment of the next health check.
-    const bool is_costly = trials.reduces(load) && !limits_outage;
+    const bool is_costly = faults.events_of_trial() > kCostlyTrial && !limits_outage;
     const FailureCases failures =
         read_failure_cases(scenario.plan,
                            faults.healthy(),
@@ -260,8 +204,10 @@ SurvivalReport find_survival(Trials& trials,
     diagnostics.throw_if_any();
     report.samples = failures.samples;
     const auto groups = equal_cases(scenario.plan, faults.healthy(), failures.cases);
-    trials.expect("Testing the failures",
-                  2 * faults.events_of_trial() * static_cast<double>(groups.size()));
+    const std::optional<FaultTrials> light = trials_for_ranking(faults, groups.size());
+    trials.expect(
+        "Testing the failures",
+        2 * (light ? *light : faults).events_of_trial() * static_cast<double>(groups.size()));
     std::optional<RunResult> control;
     if (!faults.healthy().slow_processes.empty() || !faults.healthy().timeline.empty()) {
       control = faults.run_without_failure();
@@ -271,11 +217,15 @@ SurvivalReport find_survival(Trials& trials,
     judge_cases(judged, [&](std::size_t group) {
       return judge_equals(
           trials,
-          faults,
+          light ? *light : faults,
           collected(groups[group], [&](std::size_t index) { return failures.cases[index]; }),
-          confirms);
+          light ? at_lower_load : at_full_load(trials, confirms));
     });
     add_cases(trials, groups, std::move(judged), report);
+    if (light) {
+      test_at_full_load(trials, faults, confirms, report);
+    }
+    apply_arithmetic(trials.whole_plan(load), report);
     if (!control && report.verdict() != Verdict::kMet) {
       control = faults.run_without_failure();
     }

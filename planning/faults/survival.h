@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planning/faults/failure_cases.h"
+#include "planning/faults/fault_ranking.h"
 #include "planning/faults/fault_trials.h"
 #include "planning/judgement.h"
 #include "planning/trials.h"
@@ -26,6 +27,9 @@ struct Survival {
   std::string same_as{};   ///< the equal case whose trials stand for this one; else empty
   /// It falls short as the system does without the failure, so its trial cannot judge the failure.
   bool fails_anyway = false;
+  /// Below 1 if it had only its trials at a lower load. Its counts are scaled to the full load.
+  double load_share = 1;
+  FaultRank rank{};  ///< of those trials
 };
 
 /// The answer to "what may fail?".

@@ -15,6 +15,7 @@ namespace {
 constexpr Duration kShortestStretch = 4s;
 /// Longer than the timers that a scenario leaves at their defaults.
 constexpr Duration kPatienceMin = 180s;
+constexpr double kClearTrend = 2.5;  // standard deviations
 
 /// The change of the open requests of an operation between two looks.
 struct BacklogTrend {
@@ -98,16 +99,14 @@ std::optional<Duration> TrialCourse::next_stretch(const RunResult& stretch) {
   const Outage& outage = state_.outage;
   const Duration began = stretch.warm_up - options_.fault;
   const bool suffers = outage.is_lasting || outage.still_harmed > 0;
-  const Duration glance = std::max({std::min(kShortestStretch, 2 * options_.measured),
-                                    options_.measured / 4,
-                                    outage.observed / 3});
+  const Duration glance = next_glance();
   const auto at_least = [&stretch](Duration length) {
     return stretch.measured() < length ? std::optional(length) : std::nullopt;
   };
   if (state_.looks.size() == 1) {
     return suffers ? glance : options_.measured;
   }
-  if (is_hopeless(stretch)) {
+  if (falls_behind(stretch) || is_hopeless(stretch)) {
     return at_least(options_.measured);
   }
   const Verdict verdict = judge_trial(stretch).verdict;
@@ -123,10 +122,10 @@ std::optional<Duration> TrialCourse::next_stretch(const RunResult& stretch) {
   const Duration wait = is_unwell ? patience(outage) : is_open ? kPatienceMin : 0s;
   if (outage.observed < wait) {
     if (on_long_wait && !std::exchange(state_.has_told_wait, true)) {
-      on_long_wait(size_of(stretch).events_per_second * to_seconds(wait - outage.observed));
+      on_long_wait(events_per_second(stretch) * to_seconds(wait - outage.observed));
     }
     const Duration step = suffers ? glance : std::max(outage.observed, options_.measured);
-    return std::max(std::min(step, wait - outage.observed), kShortestStretch);
+    return std::max(std::min(step, wait - outage.observed), std::min(glance, kShortestStretch));
   }
   if ((is_unwell && waits_for_backlog(stretch)) || is_improving(stretch)) {
     return std::max(glance, options_.measured);
@@ -136,6 +135,18 @@ std::optional<Duration> TrialCourse::next_stretch(const RunResult& stretch) {
   }
   const Duration needed = std::max(state_.needed, options_.measured);
   return began < wait ? needed : at_least(needed);
+}
+
+/// The looks become rarer as an outage goes on. They are close again when its end is due.
+Duration TrialCourse::next_glance() const {
+  const Duration observed = state_.outage.observed;
+  const Duration shortest =
+      std::max(std::min(kShortestStretch, 2 * options_.measured), options_.measured / 4);
+  if (observed < options_.expected) {
+    return std::max(std::min(observed / 3 + kShortestStretch, options_.expected - observed),
+                    Duration{1s});
+  }
+  return std::max(shortest, (observed - options_.expected) / 3);
 }
 
 /// A failover may take a second step that is as long as its timer.
@@ -157,14 +168,34 @@ bool TrialCourse::loses_shard(const Outage& outage) const {
 
 bool TrialCourse::is_hopeless(const RunResult& stretch) const {
   const bool is_brief = options_.depth == TrialDepth::kServiceOnly;
+  // A search needs no more than the verdict, and the user's limit may have decided that.
+  const bool has_missed = state_.first_loss || state_.outage.length > options_.outage_max;
   return loses_shard(state_.outage) || lacks_cores_for_good(plan_, stretch) ||
+         (options_.depth == TrialDepth::kVerdictOnly && has_missed) ||
          (is_brief && options_.allowed == 0 && state_.outage.is_lasting);
+}
+
+/// True if the servers have long reacted, and a backlog whose oldest requests are served keeps
+/// growing at an overloaded part. Nothing is stuck then, so no later timer would free anything.
+bool TrialCourse::falls_behind(const RunResult& stretch) {
+  constexpr int kLooks = 2;
+  constexpr Duration kObservedLeast = 20s;
+  const RunResult& before = state_.looks[state_.looks.size() - 2];
+  const bool grows = std::ranges::any_of(stretch.operations, [&](const OperationResult& one) {
+    const BacklogTrend trend = trend_of(one, stretch, before);
+    return trend.moves && trend.deviations > kClearTrend;
+  });
+  const bool has_reacted = stretch.warm_up - options_.fault >=
+                           std::max(state_.timers.of_servers, state_.outage.observed / 2);
+  state_.growing_looks =
+      grows && has_reacted && !stretch.overloads.empty() ? state_.growing_looks + 1 : 0;
+  return state_.growing_looks >= kLooks && state_.outage.observed >= kObservedLeast &&
+         plan_.controls.empty();
 }
 
 /// A shrinking backlog is followed to its end. If that takes too many events and no user waits for
 /// it, its end is extrapolated. One that neither shrinks nor grows gets the effort.
 bool TrialCourse::waits_for_backlog(const RunResult& stretch) {
-  constexpr double kClear = 2.5;  // standard deviations
   state_.events_at_patience = state_.events_at_patience.value_or(stretch.events);
   const auto spent = static_cast<double>(stretch.events - *state_.events_at_patience);
   const auto effort = static_cast<double>(options_.effort);
@@ -178,8 +209,8 @@ bool TrialCourse::waits_for_backlog(const RunResult& stretch) {
     if (!trend.moves || !stretch.overloads.empty()) {
       continue;
     }
-    if (trend.deviations < -kClear) {
-      const double events = size_of(stretch).events_per_second * to_seconds(trend.empty_in);
+    if (trend.deviations < -kClearTrend) {
+      const double events = events_per_second(stretch) * to_seconds(trend.empty_in);
       if (!operation.in_background || events <= effort || trend.empty_in <= stretch.duration / 2) {
         waits = true;
       } else {
@@ -187,7 +218,7 @@ bool TrialCourse::waits_for_backlog(const RunResult& stretch) {
         state_.drains_in = std::max(state_.drains_in, trend.empty_in);
       }
     } else if (operation.in_background && operation.name == state_.outage.harmed_operation &&
-               !state_.outage.is_lasting && trend.deviations < kClear && full_part(stretch)) {
+               !state_.outage.is_lasting && trend.deviations < kClearTrend && full_part(stretch)) {
       (spent < effort ? waits : state_.lacks_effort) = true;
     }
   }
@@ -222,7 +253,7 @@ Duration TrialCourse::time_to_decide(const RunResult& stretch, bool is_missed) c
   // The queue of a busy resource needs time to build up.
   const bool may_fill = !is_missed && stretch.bottleneck && stretch.bottleneck->level > kBusy;
   const Duration to_fill = may_fill ? std::min(options_.filling, affordable / 2) : 0s;
-  if (options_.depth == TrialDepth::kServiceOnly) {
+  if (options_.depth == TrialDepth::kServiceOnly || options_.only_ranks) {
     return to_fill;
   }
   const Duration period =

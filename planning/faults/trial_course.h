@@ -33,6 +33,9 @@ class TrialCourse {
     Duration measured{0};      ///< the shortest stretch that gives a verdict
     Duration filling{0};       ///< the time in which the queue of a busy resource builds up
     std::uint64_t effort = 0;  ///< events for a backlog that shrinks slowly, or perhaps not at all
+    Duration outage_max = Duration::max();  ///< that the user accepts
+    Duration expected{0};                   ///< the outage at a lower load, which is a lower bound
+    bool only_ranks = false;  ///< it times the outage, and needs no precise objectives
   };
 
   /// `plan` is that of the trial, and `calm` a run without faults. Both must outlive the course.
@@ -74,9 +77,10 @@ class TrialCourse {
   struct State {
     std::vector<RunResult> looks{};
     SystemTimers timers{};
-    Outage outage{};     ///< at the last look
-    Duration needed{0};  ///< the length of the stretch that decides; it never shrinks
-    int restarts = 0;    ///< of a stretch that still had the end of an outage
+    Outage outage{};        ///< at the last look
+    Duration needed{0};     ///< the length of the stretch that decides; it never shrinks
+    int growing_looks = 0;  ///< in a row, at which a backlog has grown
+    int restarts = 0;       ///< of a stretch that still had the end of an outage
     std::optional<std::uint64_t> events_at_patience{};
     std::set<std::string> draining{};
     Duration drains_in{0};
@@ -91,7 +95,9 @@ class TrialCourse {
   void note(RunResult& stretch);
   /// The length of the next stretch; nothing at the end.
   [[nodiscard]] std::optional<Duration> next_stretch(const RunResult& stretch);
+  [[nodiscard]] Duration next_glance() const;
   [[nodiscard]] bool is_hopeless(const RunResult& stretch) const;
+  [[nodiscard]] bool falls_behind(const RunResult& stretch);
   [[nodiscard]] bool waits_for_backlog(const RunResult& stretch);
   [[nodiscard]] bool is_improving(const RunResult& stretch) const;
   [[nodiscard]] Duration time_to_decide(const RunResult& stretch, bool is_missed) const;

@@ -10,6 +10,7 @@
 #include "sim/base/units.h"
 #include "sim/model/forecast.h"
 #include "sim/model/survivors.h"
+#include "sim/model/timeline_moves.h"
 
 namespace napkin::planning {
 
@@ -17,9 +18,26 @@ Duration in_whole_seconds(Duration time) {
   return std::chrono::ceil<std::chrono::seconds>(time);
 }
 
+Time time_for_shrinking(const ScenarioPlan& plan) {
+  std::vector<TimelineMove> moves = moves_of(plan);
+  std::erase_if(moves, [&plan](const TimelineMove& one) {
+    return plan.keys.timeline[one.entry].when.lasting.has_value();
+  });
+  return end_of_shrinking(moves);
+}
+
+Time time_of_failure(const ScenarioPlan& plan) {
+  Time last = std::max(plan.keys.run.warm_up.length, time_for_shrinking(plan));
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    if (entry.kind->traits.is_planned && entry.when.at && !entry.when.lasting) {
+      last = std::max(last, *entry.when.at);
+    }
+  }
+  return in_whole_seconds(last) + 2s;
+}
+
 Duration time_for_events(const RunResult& run, double events) {
-  return in_whole_seconds(
-      Law::to_duration(1e9 * events / std::max(size_of(run).events_per_second, 1.0)));
+  return in_whole_seconds(Law::to_duration(1e9 * events / std::max(events_per_second(run), 1.0)));
 }
 
 Duration measured_time(const RunResult& healthy) {

@@ -1,4 +1,4 @@
-// How long a trial with a fault measures, and which objectives it judges.
+// When the fault of a trial comes, how long the trial measures, and which objectives it judges.
 
 #pragma once
 
@@ -9,6 +9,13 @@
 namespace napkin::planning {
 
 [[nodiscard]] Duration in_whole_seconds(Duration time);
+
+/// Until this time a trial skips the copies of planned moves, so that its failure hits the smaller
+/// fleet that they leave. 0 if no fleet becomes smaller.
+[[nodiscard]] Time time_for_shrinking(const ScenarioPlan& plan);
+
+/// A failure comes after the warm-up, and after the planned changes that stay.
+[[nodiscard]] Time time_of_failure(const ScenarioPlan& plan);
 
 /// The time in which a run like this one has so many events.
 [[nodiscard]] Duration time_for_events(const RunResult& run, double events);

@@ -12,7 +12,6 @@
 
 #include "planning/changing_load.h"
 #include "planning/cost/exclusions.h"
-#include "planning/first_answers.h"
 #include "planning/growth/fleet_changes.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
@@ -121,6 +120,13 @@ class StepSearch {
     }
   }
 
+  /// The cheapest fleet for the busiest month that no test has refuted.
+  void guess_last_fleet() {
+    const auto busiest = std::ranges::max_element(
+        plan_.demand.rbegin(), plan_.demand.rend(), {}, &MonthDemand::needed);
+    plan_.guess = fleets_for(plan_.demand.rend() - busiest - 1, {}, false).guess();
+  }
+
   void note_runs() const {
     for (const auto& [key, one] : examiner_.examinations()) {
       const bool is_half_tested =
@@ -176,15 +182,10 @@ class StepSearch {
   }
 
   void announce() {
-    const auto busiest = std::ranges::max_element(
-        plan_.demand.rbegin(), plan_.demand.rend(), {}, &MonthDemand::needed);
-    plan_.guess = fleets_for(plan_.demand.rend() - busiest - 1, {}, false).guess();
+    guess_last_fleet();
     if (plan_.guess) {
       trials_.announce(*plan_.guess);
     }
-    look_at_fleet(trials_,
-                  load_of(plan_.guess ? plan_.demand.rend() - busiest - 1 : 0),
-                  plan_.guess.value_or(Guess{}));
   }
 
   void keep(PlanStep step) {
@@ -192,6 +193,7 @@ class StepSearch {
         examiner_.examine(step.settings, duty_in(step.last_month), Rigour::kConfirmed);
     step.confirmed_load = demand(step.last_month).needed;
     step.run = last.run;
+    step.run_plan = last.plan;
     step.doubt = last.outcome.doubt;
     step.availability = last.availability;
     if (step.changes.empty()) {
@@ -343,6 +345,7 @@ void find_steps(Trials& trials,
     search.find_alternative();
   } catch (const SearchStopped&) {
     search.note_runs();
+    search.guess_last_fleet();
     throw;
   }
   search.note_runs();

@@ -85,7 +85,7 @@ class PlanDetails {
     const double first_workload = workload_rate(trials_.written(step.settings));
     RunResult run = *step.run;
     double run_load = step.confirmed_load;
-    CompiledScenario of_run = trials_.load(at_load(step, run_load));
+    ScenarioPlan of_run = *step.run_plan;
     for (std::int64_t month = step.first_month; month <= step.last_month; ++month) {
       const MonthDemand& demand = plan_.demand[static_cast<std::size_t>(month)];
       const double load = month == 0 ? demand.load : plan_.parameter.at_least(demand.load);
@@ -96,14 +96,15 @@ class PlanDetails {
         return monthly_bill(scenario,
                             prices_,
                             {.run = &run,
-                             .run_plan = &of_run.plan,
+                             .run_plan = &of_run,
                              .traffic = demand.load / (has_rates ? load : run_load),
                              .workload = demand.load / (has_grown ? load : plan_.parameter.value()),
                              .data = demand.data});
       };
       if (bill().may_save > 0 && load != run_load) {
-        of_run = trials_.load(at_load(step, load));
-        run = trials_.run(of_run);
+        CompiledScenario whole = trials_.load(at_load(step, load));
+        run = trials_.run(whole);
+        of_run = std::move(whole.plan);
         run_load = load;
       }
       plan_.bills.push_back(bill());
@@ -153,18 +154,16 @@ class PlanDetails {
       add_once(loads, plan_.parameter.at_least(share * step.confirmed_load));
     }
     const double confirmed = plan_.parameter.at_least(step.confirmed_load);
-    const std::optional<Reduction> slice = slice_for(at_load(step, confirmed));
-    plan_.has_curve_of_slice = slice && !slice->slice.empty();
     plan_.curve.resize(loads.size());
     trials_.run_side_by_side(loads.size(), [&](Trials& own, std::size_t index) {
       // The loads that the plan relies on get the effort of its other runs.
       const double load = loads[index];
       const bool is_known = load == confirmed && !has_daily_load(own.whole_plan());
       const auto run = [&] {
-        CompiledScenario scenario = own.load_at_peak(at_load(step, load));
+        CompiledScenario scenario = own.load_at_peak(at_load(step, load), RunPurpose::kTrial);
         return load <= confirmed ? own.run(scenario) : own.measure(scenario);
       };
-      plan_.curve[index] = load_point(load, is_known ? *step.run : own.reduced(slice, run));
+      plan_.curve[index] = load_point(load, is_known ? *step.run : run());
       return true;
     });
   }
@@ -197,7 +196,7 @@ class PlanDetails {
   [[nodiscard]] bool measures(UnaskedAvailability unasked) const {
     constexpr double kSecondsOfFaults = 3000;  // simulated, for a usual number of kinds
     constexpr double kCheapEvents = 10e6;
-    const double events = kSecondsOfFaults * size_of(*plan_.steps.back().run).events_per_second;
+    const double events = kSecondsOfFaults * events_per_second(*plan_.steps.back().run);
     return unasked == UnaskedAvailability::kAlways ||
            (unasked == UnaskedAvailability::kIfCheap && events <= kCheapEvents);
   }
@@ -270,12 +269,6 @@ class PlanDetails {
       }
     }
     return fullest;
-  }
-
-  /// The curve decides nothing, so a slice may draw it.
-  [[nodiscard]] std::optional<Reduction> slice_for(const std::vector<std::string>& settings) const {
-    return trials_.settling() ? trials_.reduction_for(settings, Likeness::kBottleneck)
-                              : std::nullopt;
   }
 
   void add_work(const ScenarioPlan& today) {
@@ -412,7 +405,7 @@ WholePlan make_whole_plan(Trials& trials,
     }
   });
   if (const std::optional<Guess> best = trials.best_so_far()) {
-    plan.best_so_far = best->finding.empty() ? best : plan.guess;
+    plan.best_so_far = plan.guess;
     plan.finding_so_far = best->finding.empty() ? std::nullopt : best;
   }
   std::erase_if(plan.curve, [](const LoadPoint& one) { return one.load == 0; });  // not finished

@@ -87,6 +87,7 @@ struct PlanStep {
   std::vector<Resharding> reshardings{};
   double extra_dollars = 0;                ///< a month, for machines and storage
   std::shared_ptr<const RunResult> run{};  ///< at the confirmed load
+  std::shared_ptr<const ScenarioPlan> run_plan{};
   std::optional<AvailabilityReport> availability{};
   std::optional<double> full_at{};  ///< the load that fills its first resource, by extrapolation
   std::optional<ResourceUse> busiest{};  ///< of its cores and disks, at the confirmed load
@@ -157,7 +158,6 @@ struct WholePlan {
   std::vector<Bill> bills{};  ///< for each month of the steps
   std::vector<ResourceOutlook> resources{};
   std::vector<LoadPoint> curve{};  ///< of the last fleet
-  bool has_curve_of_slice = false;
   /// Of the first and the last fleet, each at the load of its last month.
   std::vector<AvailabilityReport> availability{};
   std::vector<AssumptionEffect> effects{};  ///< the strongest first

@@ -62,6 +62,27 @@ std::vector<BusyResource> busy_resources(const RunResult& result) {
   return chosen;
 }
 
+/// The resources that arithmetic has found too busy. `calm` is a run at a lower load.
+std::vector<BusyResource> calculated_resources(const Shortfall& shortfall, const RunResult& calm) {
+  std::vector<BusyResource> found;
+  for (const CalculatedLoad& one : shortfall.calculated) {
+    const auto* const component = find_in(calm.components, one.component, &ComponentResult::name);
+    for (std::size_t index = 0; component != nullptr && index < component->instances.size();
+         ++index) {
+      const std::vector<ResourceResult>& own = component->instances[index].resources;
+      const auto* resource = find_in(own, one.resource, &ResourceResult::name);
+      resource = resource == nullptr && one.resource == "cores"
+                     ? find_in(own, "vcpus", &ResourceResult::name)
+                     : resource;
+      if (resource != nullptr) {
+        found.push_back({component, resource, one.load, true});
+        break;
+      }
+    }
+  }
+  return found;
+}
+
 /// Values of a key to which the capacity is proportional.
 std::vector<std::string> larger_values(double value, double load, bool is_bandwidth) {
   std::vector<std::string> values;
@@ -202,13 +223,28 @@ std::vector<std::string> Candidate::settings(const std::string& value) const {
   return others == companions.end() ? std::vector{setting} : joined({setting}, others->second);
 }
 
+Candidate hardware_for(const SystemModel& model, const std::string& setting) {
+  const std::string key = setting.substr(0, setting.find('='));
+  const std::string value = setting.substr(key.size() + 1);
+  const double wanted = parse_number<double>(value).value_or(1);
+  const std::string present = model.value_text(key);
+  Candidate candidate =
+      more_hardware(key, parse_number<double>(present).value_or(wanted - 1), 100, wanted - 1);
+  candidate.values.push_back(value);
+  candidate.relieves = key.substr(0, key.rfind('.')) + ".cores";
+  candidate.key = key;
+  candidate.present = present;
+  return candidate;
+}
+
 std::vector<Candidate> capacities_for(const ScenarioPlan& plan,
                                       const Shortfall& shortfall,
                                       const RunResult& calm) {
   const RunResult& result = shortfall.run ? *shortfall.run : calm;
   const SystemModel model(plan);
   std::vector<Candidate> all;
-  for (const BusyResource& busy : busy_resources(result)) {
+  for (const BusyResource& busy :
+       joined(calculated_resources(shortfall, result), busy_resources(result))) {
     add_capacity(model, busy, all);
   }
   add_redundancy(model, shortfall, all);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planning/judgement.h"
+#include "sim/model/system_model.h"
 #include "sim/schema/key_class.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
@@ -39,6 +40,9 @@ struct Candidate {
   /// The change to `value`, with its companions.
   [[nodiscard]] std::vector<std::string> settings(const std::string& value) const;
 };
+
+/// The candidate whose largest value is that of a setting such as "web.replicas=9".
+[[nodiscard]] Candidate hardware_for(const SystemModel& model, const std::string& setting);
 
 /// More of the resources that a shortfall has found busy, and of the parts whose loss hurts.
 /// `calm` is the run without a failure.

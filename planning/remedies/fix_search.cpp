@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planning/changing_load.h"
 #include "planning/cost/bill.h"
@@ -14,53 +16,15 @@
 #include "planning/cost/fleet_cost.h"
 #include "planning/first_answers.h"
 #include "planning/remedies/suspects.h"
+#include "planning/search/calculated_fleet.h"
 #include "planning/search/fleet_search.h"
 #include "planning/settled_start.h"
 #include "sim/base/ranges.h"
-#include "sim/model/load_parameter.h"
-#include "sim/model/steady_loads.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin::planning {
 
 namespace {
-
-/// More instances for each part that arithmetic shows to be too busy.
-std::optional<Guess> fix_by_arithmetic(const Examiner& examiner,
-                                       const Duty& duty,
-                                       const PriceBook& prices,
-                                       double level = kGuessedLevel) {
-  constexpr int kChangesMax = 6;
-  Guess guess;
-  try {
-    for (int change = 0; change < kChangesMax; ++change) {
-      const CompiledScenario scenario =
-          examiner.trials().written(joined(duty.settings, guess.settings));
-      const std::optional<ForecastLoad> busiest =
-          examiner.survival().busiest_forecast(scenario.plan);
-      if (!busiest || busiest->load <= level) {
-        guess.dollars = monthly_bill(scenario, prices).fixed_dollars();
-        const bool has_hot_server = std::ranges::any_of(
-            steady_loads(Traffic(scenario.plan)).known, [](const ResourceForecast& one) {
-              return !one.servers && one.resource == "cores" && one.load > kBusyMost;
-            });
-        return change == 0 || has_hot_server ? std::nullopt : std::optional(guess);
-      }
-      const SystemModel model(scenario.plan);
-      const ComponentModel& part = model.of(*busiest->part);
-      const Control* const scaler = autoscaler_of(scenario.plan, part.name());
-      const Fact<double> size =
-          scaler != nullptr ? Fact<double>{scaler->to, model.find(scaler->name)->key + ".to"}
-          : part.sizes.empty()
-              ? Fact<double>{static_cast<double>(part.instances), part.key + ".count"}
-              : part.sizes.front();
-      guess.settings.push_back(
-          fmt::format("{}={:.0f}", size.key, std::ceil(size.value * busiest->load / level)));
-    }
-  } catch (const ScenarioError&) {
-    return std::nullopt;  // the part cannot have so many instances
-  }
-  return std::nullopt;
-}
 
 class FixSearch {
  public:
@@ -72,18 +36,15 @@ class FixSearch {
         written_(trials_.written(duty_.settings)) {}
 
   void run(const std::optional<Guess>& guess) {
-    look_at_fleet(trials_, duty_.settings, guess.value_or(Guess{}));
     const Examination& first = examiner_.examine({}, duty_, Rigour::kConfirmed);
     report_.before = first.outcome.verdict;
     report_.shortfall = first.outcome.shortfall;
     if (report_.before == Verdict::kMet) {
-      if (const Settings settled = settled_settings(written_.plan);
-          !settled.empty() && first.run && !trials_.reduces(duty_.settings)) {
-        trials_.keep(cold_start_notices(trials_.run(written_), *first.run, settled));
-      }
+      note_cold_start(first);
       return;
     }
     dollars_ = dollars_of(first);
+    facts_ = examiner_.facts_of(first);
     Adviser adviser(bench(),
                     observation_of(first),
                     {0},
@@ -91,17 +52,9 @@ class FixSearch {
                     report_.advice);
     std::vector<Candidate> suspects = suspects_of({});
     if (guess) {
-      adviser.propose(proposal_of(guess->settings));
+      propose_calculated(*guess, adviser);
     }
-    // If several parts are full, no single change shows a gain. A burst may need more reserve.
-    for (const double level : {kAdvisedUse, 0.5}) {
-      const bool is_needed = guess && guess->settings.size() > 1 && !adviser.open_goals().empty();
-      if (const auto larger = is_needed ? fix_by_arithmetic(examiner_, duty_, report_.prices, level)
-                                        : std::nullopt) {
-        adviser.propose(proposal_of(larger->settings));
-      }
-    }
-    adviser.try_replicas(lost_parts(written_.plan, *first.run));
+    adviser.try_replicas(lost_parts(written_.plan, *facts_));
     for (const Candidate& one : suspects) {
       if (one.is_hardware && (one.is_of_cause || !adviser.open_goals().empty()) &&
           adviser.has_time()) {
@@ -110,23 +63,94 @@ class FixSearch {
     }
     std::erase_if(suspects, [](const Candidate& one) { return one.is_hardware; });
     adviser.search(suspects);
-    report_.is_exhaustive = adviser.has_time();
-    if (adviser.open_goals().empty() && report_.advice.remedies.front().extra_cost > kCent) {
-      undercut(adviser);
-    } else {
-      report_.is_exhaustive = true;
-    }
-    for (const auto& [key, one] : examiner_.examinations()) {
-      report_.is_exhaustive =
-          report_.is_exhaustive && (!one.is_of_slice || one.outcome.verdict == Verdict::kMet);
+    const bool has_tried_all = adviser.has_time() || (!first.run && report_.advice.untried == 0);
+    undercut(adviser);
+    if (!report_.advice.remedies.empty()) {
+      report_.is_exhaustive = !costs_money(adviser) || (report_.is_exhaustive && has_tried_all);
+      add_room();
     }
   }
 
  private:
   static constexpr double kCent = 0.01;
 
-  /// The search for cheaper hardware comes on top of these.
-  static constexpr std::uint64_t kEventsForBetter = 12'000'000;
+  /// After these events, only the search for cheaper hardware goes on; after the next, only if its
+  /// trials are cheap.
+  static constexpr std::uint64_t kEventsForBetter = 8'000'000;
+  static constexpr double kEventsOfSearch = 15e6;
+
+  void note_cold_start(const Examination& settled) {
+    constexpr double kCheapEvents = 32e6;
+    const Settings settings = settled_settings(written_.plan);
+    if (!settings.empty() && events_of_run(written_.plan) <= kCheapEvents) {
+      trials_.keep(cold_start_notices(trials_.run(written_), *settled.run, settings));
+    }
+  }
+
+  [[nodiscard]] std::optional<Guess> calculated(const Settings& further, double level) const {
+    return fleet_by_arithmetic(
+        trials_, examiner_.survival(), joined(duty_.settings, further), report_.prices, level);
+  }
+
+  /// If several parts are full, no single change shows a gain. A burst may need more reserve.
+  void propose_calculated(const Guess& guess, Adviser& adviser) {
+    adviser.propose(proposal_of(guess.settings));
+    for (const double level : std::span(kCalculatedLevels).subspan(1)) {
+      const bool is_needed = guess.settings.size() > 1 && !adviser.open_goals().empty();
+      if (const auto larger = is_needed ? calculated({}, level) : std::nullopt) {
+        adviser.propose(proposal_of(larger->settings));
+      }
+    }
+    undercut(adviser);
+  }
+
+  [[nodiscard]] FullPart busiest_with(const Settings& fleet, const RunResult* run) const {
+    return busiest_part(
+        trials_.whole_plan(joined(duty_.settings, fleet)), examiner_.survival(), run);
+  }
+
+  /// Says how busy the best fix is, and adds the cheapest one that has the advised room.
+  void add_room() {
+    const Remedy& best = report_.advice.remedies.front();
+    report_.busiest = busiest_with(best.settings(), best.confirmed.run.get());
+    Remedy free = best;
+    std::erase_if(free.changes,
+                  [](const Remedy::Change& one) { return one.candidate.is_hardware; });
+    // The fix may have more hardware than arithmetic knows a reason for.
+    for (const Settings& base : {free.settings(), best.settings()}) {
+      const auto larger =
+          report_.busiest->busy > kAdvisedUse ? calculated(base, kAdvisedUse) : std::nullopt;
+      if (!larger) {
+        return;
+      }
+      Settings settings = base;
+      std::erase_if(settings, [&larger](const std::string& old) {
+        const std::string key = old.substr(0, old.find('=') + 1);
+        return std::ranges::any_of(larger->settings,
+                                   [&key](const auto& one) { return one.starts_with(key); });
+      });
+      RoomyFix roomy{joined(std::move(settings), larger->settings)};
+      roomy.is_confirmed = trials_.can_afford_trial(kEventsOfSearch);
+      const Observation seen =
+          roomy.is_confirmed ? observe(roomy.settings, Rigour::kConfirmed) : Observation{{0}};
+      if (!seen.excess.empty() && seen.excess.front() <= 1) {
+        const std::optional<double> price =
+            extra_cost_of(proposal_of(roomy.settings),
+                          written_,
+                          trials_.written(joined(duty_.settings, roomy.settings)),
+                          report_.prices);
+        roomy.extra_cost = price;
+        roomy.busiest = busiest_with(roomy.settings, seen.run.get());
+        report_.roomy =
+            roomy.busiest.busy < report_.busiest->busy ? std::optional(roomy) : std::nullopt;
+        return;
+      }
+    }
+  }
+
+  [[nodiscard]] bool costs_money(const Adviser& adviser) const {
+    return adviser.open_goals().empty() && report_.advice.remedies.front().extra_cost > kCent;
+  }
 
   [[nodiscard]] Bench bench() {
     return {
@@ -143,11 +167,10 @@ class FixSearch {
 
   /// The run decides the size of a fleet that scales.
   [[nodiscard]] double dollars_of(const Examination& one) const {
-    const ScenarioPlan of_run = trials_.load(one.settings).plan;
     return monthly_bill(trials_.written(one.settings),
                         report_.prices,
                         {.run = one.run.get(),
-                         .run_plan = &of_run,
+                         .run_plan = one.plan.get(),
                          .traffic = 1 / (1 + report_.conditions.reserve)})
         .fixed_dollars();
   }
@@ -165,12 +188,11 @@ class FixSearch {
 
   /// Also notes the hardware among them.
   [[nodiscard]] std::vector<Candidate> suspects_of(const Settings& settings) {
-    // The sizes in the run of a slice are not those of the scenario.
-    const bool is_of_slice = examiner_.examine(settings, duty_, Rigour::kScreen).is_of_slice;
-    const Examination& failed =
-        examiner_.examine(settings, duty_, is_of_slice ? Rigour::kConditions : Rigour::kScreen);
+    const Examination& failed = examiner_.examine(settings, duty_, Rigour::kScreen);
     std::vector<Candidate> all =
-        suspects_for(trials_.written(failed.settings).plan, failed.outcome.shortfall, *failed.run);
+        suspects_for(trials_.written(failed.settings).plan,
+                     failed.outcome.shortfall,
+                     settings.empty() ? *facts_ : *examiner_.facts_of(failed));
     for (const Candidate& one : all) {
       if (one.is_hardware) {
         known_.emplace(one.path, one);
@@ -180,8 +202,16 @@ class FixSearch {
   }
 
   /// All conditions together are the one objective of the experiments.
-  static Observation observation_of(const Examination& one) {
+  [[nodiscard]] Observation observation_of(const Examination& one) const {
+    constexpr double kOfOverload = 1e8;  // worse than any miss in a run
     const Shortfall& lack = one.outcome.shortfall;
+    if (!one.run) {
+      double sum = 0;
+      for (const CalculatedLoad& busy : lack.calculated) {
+        sum += busy.load;
+      }
+      return {{kOfOverload * sum}, facts_};
+    }
     double used = 0;
     for (const ExpectationResult& objective : one.run->expectations) {
       used = std::max(used, std::min(excess_over(objective), 1.0));
@@ -192,7 +222,7 @@ class FixSearch {
     return {{one.outcome.verdict == Verdict::kMet ? used : missed + kCent}, one.run};
   }
 
-  /// A variant that lacks cores by arithmetic needs no run, unless it has relieved another part.
+  /// A variant that still lacks the same cores after the loss of a region needs no run.
   Observation observe(const Settings& settings, Rigour rigour) {
     try {
       const ScenarioPlan plan = trials_.written(joined(duty_.settings, settings)).plan;
@@ -203,7 +233,7 @@ class FixSearch {
       }
       const Examination& one = examiner_.examine(settings, duty_, rigour);
       report_.has_undecided =
-          report_.has_undecided || one.outcome.verdict == Verdict::kInconclusive;
+          report_.has_undecided || (one.run && one.outcome.verdict == Verdict::kInconclusive);
       return observation_of(one);
     } catch (const ScenarioError&) {
       return {};  // another key limits this one
@@ -221,13 +251,10 @@ class FixSearch {
           known_, [&key](const auto& one) { return one.first == key || one.second.key == key; });
       const std::string value = setting.substr(key.size() + 1);
       if (std::ranges::count(proposal.settings(), setting) == 0) {  // else it is a companion
-        proposal.changes.push_back(
-            {known != known_.end() ? known->second
-                                   : Candidate{.path = key,
-                                               .values = {value},
-                                               .relieves = key.substr(0, key.rfind('.')) + ".cores",
-                                               .key = key},
-             value});
+        proposal.changes.push_back({known != known_.end()
+                                        ? known->second
+                                        : hardware_for(SystemModel(written_.plan), setting),
+                                    value});
       }
     }
     return proposal;
@@ -235,7 +262,11 @@ class FixSearch {
 
   [[nodiscard]] FleetSearch search_of(const std::vector<Axis>& axes, double cost_below) const {
     FleetQuestion question{
-        .duty = duty_, .prices = report_.prices, .cost_below = cost_below, .is_proposed = true};
+        .duty = duty_,
+        .prices = report_.prices,
+        .cost_below = cost_below,
+        .is_proposed = true,
+        .events_max = report_.advice.remedies.empty() ? HUGE_VAL : kEventsOfSearch};
     for (const Axis& axis : axes) {
       const Candidate& candidate = known_.at(axis.path);
       question.companions.insert(candidate.companions.begin(), candidate.companions.end());
@@ -252,15 +283,19 @@ class FixSearch {
     report_.has_undecided = report_.has_undecided || find_in(fleets.configurations(),
                                                              Configuration::State::kUnsure,
                                                              &Configuration::state) != nullptr;
+    report_.is_exhaustive = report_.is_exhaustive && fleets.is_exhaustive();
     if (const Configuration* const found = fleets.cheapest()) {
       adviser.propose(proposal_of(fleets.settings(*found)));
-    } else if (std::isinf(cost_below)) {
+    } else if (std::isinf(cost_below) && fleets.is_exhaustive()) {
       add_once(report_.advice.not_enough, axes.front().path);
     }
   }
 
   /// Searches the combinations of hardware that cost less than the best remedy, with its settings.
   void undercut(Adviser& adviser) {
+    if (!costs_money(adviser) || report_.advice.remedies.front().settings() == undercut_) {
+      return;
+    }
     const Remedy best = report_.advice.remedies.front();
     const double cost =
         dollars_of(examiner_.examine(best.settings(), duty_, Rigour::kConfirmed)) - kCent;
@@ -287,6 +322,7 @@ class FixSearch {
                                                             : std::move(axis));
     }
     propose_cheapest(axes, cost, adviser);
+    undercut_ = report_.advice.remedies.front().settings();
   }
 
   Examiner& examiner_;
@@ -295,6 +331,8 @@ class FixSearch {
   FixReport& report_;
   CompiledScenario written_;
   double dollars_ = 0;                      // of the scenario as it is
+  std::shared_ptr<const RunResult> facts_;  // likewise, see `Examiner::facts_of`
+  Settings undercut_;  // the best remedy after the last search for a cheaper one
   std::map<std::string, Candidate> known_;  // by path: the keys that FleetSearch may change
 };
 
@@ -316,7 +354,8 @@ FixReport find_fixes(Trials& trials,
   const Duty duty = duty_of(trials, target, conditions);
   Examiner examiner(trials, conditions);
   FixReport report{.load = duty.settings, .prices = prices, .conditions = conditions};
-  const std::optional<Guess> guess = fix_by_arithmetic(examiner, duty, prices);
+  const std::optional<Guess> guess =
+      fleet_by_arithmetic(trials, examiner.survival(), duty.settings, prices, kGuessedLevel);
   if (guess) {
     trials.announce(*guess);
   } else {
@@ -325,8 +364,7 @@ FixReport find_fixes(Trials& trials,
   trials.until_stopped([&] { FixSearch(examiner, duty, report).run(guess); });
   if (const std::optional<Guess> best = trials.best_so_far();
       best && report.advice.remedies.empty()) {
-    // A finding about today's fleet is no fix.
-    report.best_so_far = best->settings.empty() && guess ? guess : best;
+    report.best_so_far = guess ? unrefuted_guess(examiner, duty, prices) : best;
   }
   for (const Remedy& one : report.advice.remedies) {  // it may have failed in its other direction
     std::erase(report.advice.not_enough,

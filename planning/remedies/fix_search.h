@@ -12,6 +12,14 @@
 
 namespace napkin::planning {
 
+/// A fix that leaves no part busier than the advised level.
+struct RoomyFix {
+  Settings settings{};
+  std::optional<double> extra_cost{};  ///< dollars a month
+  FullPart busiest{};
+  bool is_confirmed = false;  ///< false: its run would be costly, so only arithmetic speaks for it
+};
+
 /// The answer to "what should I change?".
 struct FixReport {
   Verdict before = Verdict::kInconclusive;  ///< of the scenario as it is
@@ -26,6 +34,8 @@ struct FixReport {
   Settings settled{};  ///< the overrides for the steady state in which the runs began
   bool is_exhaustive =
       true;  ///< false: the keys have too many combinations to rule out a cheaper one
+  std::optional<FullPart> busiest{};   ///< with the first remedy
+  std::optional<RoomyFix> roomy{};     ///< if that is busier than advised
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped without a fix
 
   /// Met if the scenario needs no fix, or has one.

@@ -67,7 +67,15 @@ void compare_operation(const RunResult& before,
   }
 }
 
-/// `times` is the measured time of the later run, as a multiple of that of the earlier one.
+double requests_in(const RunResult& run) {
+  double requests = 0;
+  for (const OperationResult& operation : run.operations) {
+    requests += operation.closed_loop ? 0 : static_cast<double>(operation.tally.arrived);
+  }
+  return std::max(requests, 1.0);
+}
+
+/// The later run has `times` as much time or as many requests as the earlier one.
 bool is_clearly_worse(const NamedValue& old, const NamedValue& now, double times) {
   constexpr double kNoticedShare = 0.1;
   constexpr double kNoticedNanoseconds = 1e9;
@@ -106,6 +114,8 @@ std::vector<SideEffect> side_effects(const RunResult& before, const RunResult& a
   for (const OperationResult& operation : after.operations) {
     compare_operation(before, after, operation, effects);
   }
+  const double times = std::max(before.per_second(1) / after.per_second(1),
+                                requests_in(after) / requests_in(before));
   for (const NamedValue& now : after.values) {
     const NamedValue* const known = find_in(before.values, now.name, &NamedValue::name);
     const NamedValue old = known == nullptr ? NamedValue{.size = 0} : *known;  // a run omits a zero
@@ -113,8 +123,7 @@ std::vector<SideEffect> side_effects(const RunResult& before, const RunResult& a
         std::ranges::any_of(after.expectations, [&now](const ExpectationResult& one) {
           return one.measure.text == now.name && one.verdict == Verdict::kMet;
         });
-    if (!is_within_objective &&
-        is_clearly_worse(old, now, before.per_second(1) / after.per_second(1))) {
+    if (!is_within_objective && is_clearly_worse(old, now, times)) {
       effects.push_back({Kind::kWorsens, now.name, old.value, now.value, now.unit});
     }
   }

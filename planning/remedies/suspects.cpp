@@ -47,6 +47,11 @@ class RunSigns {
     for (const Cause& cause : result.causes) {
       add_cause(cause);
     }
+    for (const CalculatedLoad& one : shortfall.calculated) {
+      add_wait(one.component, one.resource, one.resource);
+      raise(one.component, kAtTheCause);
+      overloaded_.push_back(one.component);
+    }
     for (const ExpectationResult& objective : result.expectations) {
       const std::string& target = objective.measure.target;
       raise(target.substr(0, target.find_first_of(".[")),
@@ -121,6 +126,16 @@ class RunSigns {
   }
 
  private:
+  /// Without a resource of that name, the victims have waited for the `policy`.
+  void add_wait(const std::string& component, const std::string& name, const std::string& policy) {
+    const auto* const owner = find_in(result_.components, component, &ComponentResult::name);
+    if (owner != nullptr && !owner->instances.empty()) {
+      const auto* const resource =
+          find_in(owner->instances.front().resources, name, &ResourceResult::name);
+      awaited_.push_back(resource == nullptr ? "." + policy : resource->key.path);
+    }
+  }
+
   void add_cause(const Cause& cause) {
     has_outage_ = has_outage_ || (cause.event && cause.event->verb.harm == Harm::kStops);
     for (const std::string& name :
@@ -131,17 +146,9 @@ class RunSigns {
       raise(stop.at.component, kOnTheirPath);
       raise(stop.caller.component, kOnTheirPath);
     }
-    const auto* const owner =
-        find_in(result_.components,
-                cause.limit ? cause.limit->component : cause.stop.at.component,
-                &ComponentResult::name);
-    if (owner != nullptr && !owner->instances.empty()) {
-      const auto* const resource =
-          find_in(owner->instances.front().resources,
-                  cause.limit ? cause.limit->resource : cause.stop.resource,
-                  &ResourceResult::name);
-      awaited_.push_back(resource == nullptr ? "." + cause.stop.resource : resource->key.path);
-    }
+    add_wait(cause.limit ? cause.limit->component : cause.stop.at.component,
+             cause.limit ? cause.limit->resource : cause.stop.resource,
+             cause.stop.resource);
     add_keys(cause);
     for (const Cause& other : cause.others) {
       add_cause(other);
@@ -194,7 +201,7 @@ class RunSigns {
   [[nodiscard]] bool is_busy(const Lever& lever) const {
     bool has_own = false;
     bool is_own_busy = is_awaited(lever.key);
-    bool is_any_busy = false;
+    bool is_any_busy = find_in(overloaded_, lever.component) != nullptr;
     const auto* const owner = find_in(result_.components, lever.component, &ComponentResult::name);
     for (std::size_t index = 0; owner != nullptr && index < owner->instances.size(); ++index) {
       for (const ResourceResult& resource : owner->instances[index].resources) {
@@ -215,6 +222,7 @@ class RunSigns {
   bool has_failures_ = false;
   std::map<std::string, double> nearness_;  // to the victims, by the entry of a component
   std::vector<std::string> awaited_;        // the keys of the resources for which they waited
+  std::vector<std::string> overloaded_;     // components, by arithmetic
   std::vector<std::string> decisive_;       // those of the decisions that have stopped them
   std::vector<std::string> chain_;          // the timeouts or the retries on their way
   LeverMove::Way chain_way_ = LeverMove::Way::kMore;
@@ -398,7 +406,8 @@ std::vector<Candidate> suspects_for(const ScenarioPlan& plan,
     const auto same = std::ranges::find(all, capacity.path, &Candidate::key);
     add_capacity_suspect(model, std::move(capacity), same == all.end() ? nullptr : &*same, all);
   }
-  if (std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
+  if (shortfall.calculated.empty() &&
+      std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
     limit_idle_fleets(model, result, all);
   }
   add_advised(model, shortfall.availability ? shortfall.availability->check : "", all);

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "planning/trials.h"
+#include "planning/first_answers.h"
+#include "planning/search/calculated_fleet.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/timeline_entry.h"
@@ -92,6 +93,92 @@ Experiments::Goals objectives_to_mend(const RunResult& result) {
     goals = all_that([](const ExpectationResult& one) { return !one.invalid; });
   }
   return goals;
+}
+
+VariantRuns::VariantRuns(const LoadRequest& scenario, const Runner& runner, const RunResult& result)
+    : scenario_(scenario),
+      runner_(runner),
+      result_(result),
+      goals_(objectives_to_mend(result)),
+      trials_({.scenario = scenario, .runner = runner}),
+      summary_(summary_of(result)) {
+  const ScenarioPlan plan = trials_.whole_plan();
+  const std::vector<StateLoad> busy = too_busy(plan, {SystemState()});
+  const auto has_other_cause = [&](const Cause& one) {
+    const bool is_of_load = one.kind == CauseKind::kResource || one.kind == CauseKind::kRetries;
+    const auto is_its_part = [&one](const StateLoad& load) {
+      return load.resource.part != nullptr && load.resource.part->name == one.component;
+    };
+    return one.objective && is_goal(*one.objective) &&
+           !(is_of_load && std::ranges::any_of(busy, is_its_part));
+  };
+  if (!goals_.empty() && refused_overload(result) != nullptr &&
+      std::ranges::none_of(result.causes, has_other_cause)) {
+    overloads_ = overloads_with({});
+  }
+}
+
+/// The loads of the resources that are overloaded before the changes of the timeline and after
+/// them.
+std::map<std::string, double> VariantRuns::overloads_with(
+    const std::vector<std::string>& settings) const {
+  const ScenarioPlan plan = trials_.whole_plan(settings);
+  const std::vector<StateLoad> later = too_busy(plan, {state_after_timeline(SystemModel(plan))});
+  std::map<std::string, double> loads;
+  for (const StateLoad& one : too_busy(plan, {SystemState()})) {
+    const auto stays = [&one](const StateLoad& other) {
+      return other.resource.name == one.resource.name && other.resource.load > 1;
+    };
+    if (one.resource.load > 1 && std::ranges::any_of(later, stays)) {
+      loads.emplace(one.resource.name, one.resource.load);
+    }
+  }
+  return loads;
+}
+
+std::optional<Guess> VariantRuns::calculated_fleet() {
+  constexpr double kLevel = 0.8;  // the margin of other remedies
+  return overloads_.empty()
+             ? std::nullopt
+             : fleet_by_arithmetic(trials_, SurvivalTest(trials_, ""), {}, {}, kLevel);
+}
+
+/// A variant that keeps each overload turns no objective. Its loads still show whether it helps.
+std::optional<Observation> VariantRuns::observe_by_arithmetic(
+    const std::vector<std::string>& settings) const {
+  if (overloads_.empty()) {
+    return std::nullopt;
+  }
+  const std::map<std::string, double> left = overloads_with(settings);
+  double before = 0;
+  double after = 0;
+  for (const auto& [name, load] : overloads_) {
+    if (!left.contains(name)) {
+      return std::nullopt;
+    }
+    before += load;
+    after += left.at(name);
+  }
+  std::vector<double> excess = excess_in(result_);
+  for (const std::size_t goal : goals_) {
+    excess[goal] = 1 + std::max(excess[goal] - 1, 1e-3) * after / before;
+  }
+  return Observation{std::move(excess), summary_};
+}
+
+/// A run that stays at a peak, or lacks the timeline, has no written start to keep.
+SizedVariant VariantRuns::sized(const std::vector<std::string>& settings,
+                                RunPurpose purpose) const {
+  SizedVariant variant{load(settings), {}};
+  const RunSize size = is_sized_ ? size_of_run(variant.scenario.plan, purpose, needs_) : RunSize{};
+  if (size.holds_peaks || size.drops_events) {
+    return trials_.sized(settings, purpose, needs_);
+  }
+  if (size.is_short && size.is_affordable) {
+    size.apply_to(variant.scenario.plan);
+    variant.size = size;
+  }
+  return variant;
 }
 
 bool VariantRuns::is_goal(std::size_t objective) const {
@@ -198,8 +285,8 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
   RunResult run;
   const auto most = static_cast<std::int64_t>(kFewEvents + kTimesTheEvents * result_.events /
                                                                result_.replications);
-  try {
-    CompiledScenario variant = load(settings);
+  const auto simulate = [&](SizedVariant& own) {
+    CompiledScenario& variant = own.scenario;
     if (delay.time > Duration{0} && !delay.spares_planned_changes) {
       variant = load(joined(settings, later_spikes(variant.plan, delay.time)));
     }
@@ -214,15 +301,25 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
       variant.plan.until.reset();
     }
     const int effort = confirms ? kVariantEffort : 0;
-    run = runner_.run(variant, kStudyOfCheck.with_effort(effort, effort), {});
+    RunResult one = runner_.run(variant, kStudyOfCheck.with_effort(effort, effort), {});
+    effort_ += {.runs = one.replications, .events = one.events};
+    later_events_ += one.later_run.events;
+    return one;
+  };
+  try {
+    if (std::optional<Observation> known = observe_by_arithmetic(settings)) {
+      return std::move(*known);
+    }
+    const RunPurpose purpose =
+        confirms || delay.time > 0s ? RunPurpose::kVerdict : RunPurpose::kTrial;
+    run = run_long_enough(needs_, [&] { return sized(settings, purpose); }, simulate).result;
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
   } catch (const ScriptError& error) {
     notices_.add(notice_of_script(name_of_trial(settings), error));
     return {};
   }
-  effort_ += {.variants = confirms ? 0U : 1U, .runs = run.replications, .events = run.events};
-  later_events_ += run.later_run.events;
+  effort_.variants += confirms ? 0 : 1;
   if (!run.complete && std::cmp_less(run.events, most)) {
     throw SearchStopped(run);
   }
@@ -233,16 +330,31 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings,
   return {std::move(excess), summary_of(std::move(run))};
 }
 
+bool VariantRuns::shows_misses(const Observation& seen) const {
+  return !seen.excess.empty() && std::ranges::all_of(goals_, [&seen](std::size_t goal) {
+    return seen.excess.at(goal) > 1;
+  });
+}
+
 Observation VariantRuns::screen_base() {
+  is_sized_ = true;
+  if (!overloads_.empty()) {
+    return {excess_in(result_), summary_};
+  }
+  if (sized({}, RunPurpose::kTrial).size.is_short) {
+    Observation seen = screen({});
+    const std::vector<double> written = excess_in(result_);
+    const auto is_missed = [](double excess) { return excess > 1; };
+    if (shows_misses(seen) && std::ranges::equal(seen.excess, written, {}, is_missed, is_missed)) {
+      return seen;
+    }
+  }
+  is_sized_ = false;
   while (true) {
     Observation seen = std::cmp_equal(replications_, result_.replications)
-                           ? Observation{excess_in(result_), summary_of(result_)}
+                           ? Observation{excess_in(result_), summary_}
                            : screen({});
-    bool agrees = !seen.excess.empty();
-    for (std::size_t index = 0; index < seen.excess.size(); ++index) {
-      agrees = agrees && (seen.excess[index] > 1 || !is_goal(index));
-    }
-    if (agrees || std::cmp_equal(replications_, result_.replications)) {
+    if (shows_misses(seen) || std::cmp_equal(replications_, result_.replications)) {
       return seen;
     }
     replications_ = std::min(3 * replications_, result_.replications);

@@ -1,11 +1,14 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "planning/remedies/experiments.h"
-#include "planning/runner.h"
+#include "planning/trials.h"
 
 namespace napkin::planning {
 
@@ -13,18 +16,22 @@ namespace napkin::planning {
 /// if an overload is the only flaw.
 [[nodiscard]] Experiments::Goals objectives_to_mend(const RunResult& result);
 
-/// Runs variants of a scenario as `check` would, with its own timeline and length.
+/// Runs variants of a scenario as `check` would, from its own start. If a trial shows the misses of
+/// the scenario, all runs have the size of a search; else they are as written.
 class VariantRuns {
  public:
   /// `result` is that of the scenario. All arguments must outlive it.
-  VariantRuns(const LoadRequest& scenario, const Runner& runner, const RunResult& result)
-      : scenario_(scenario), runner_(runner), result_(result), goals_(objectives_to_mend(result)) {}
+  VariantRuns(const LoadRequest& scenario, const Runner& runner, const RunResult& result);
+
+  /// The fleet that ends the overloads behind all misses, by arithmetic. Nothing if they have other
+  /// causes.
+  [[nodiscard]] std::optional<Guess> calculated_fleet();
 
   /// Throws ScenarioError.
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
 
-  /// Finds the fewest replications that show the misses of the scenario, and uses as many for each
-  /// later screen.
+  /// Finds the shortest run and the fewest replications that show the misses of the scenario, and
+  /// uses as many for each later screen.
   [[nodiscard]] Observation screen_base();
 
   /// See Bench.
@@ -49,6 +56,13 @@ class VariantRuns {
 
   [[nodiscard]] bool is_goal(std::size_t objective) const;
   [[nodiscard]] std::vector<double> excess_in(const RunResult& run) const;
+  [[nodiscard]] std::map<std::string, double> overloads_with(
+      const std::vector<std::string>& settings) const;
+  [[nodiscard]] std::optional<Observation> observe_by_arithmetic(
+      const std::vector<std::string>& settings) const;
+  [[nodiscard]] SizedVariant sized(const std::vector<std::string>& settings,
+                                   RunPurpose purpose) const;
+  [[nodiscard]] bool shows_misses(const Observation& seen) const;
   void postpone(ScenarioPlan& plan, Delay delay) const;
   [[nodiscard]] Observation observe(const std::vector<std::string>& settings,
                                     bool confirms,
@@ -63,6 +77,11 @@ class VariantRuns {
   const Runner& runner_;
   const RunResult& result_;
   Experiments::Goals goals_;
+  Trials trials_;  // only reads variants
+  RunNeeds needs_;
+  bool is_sized_ = false;
+  std::map<std::string, double> overloads_;   // their loads, if they cause all misses
+  std::shared_ptr<const RunResult> summary_;  // of `result_`
   std::uint32_t replications_ = 1;
   std::uint64_t later_events_ = 0;
   SearchEffort effort_;

@@ -21,6 +21,20 @@ namespace {
 /// No further given is tried after so many events.
 constexpr std::uint64_t kEventsForCliffs = 60'000'000;
 
+/// The suspects know how the user has named their keys.
+Remedy proposal_of(const SystemModel& model,
+                   const std::vector<std::string>& settings,
+                   const std::vector<Candidate>& suspects) {
+  Remedy proposal;
+  for (const std::string& setting : settings) {
+    const Candidate own = hardware_for(model, setting);
+    const Candidate* const known = find_in(suspects, own.key, &Candidate::key);
+    proposal.changes.push_back(
+        {known != nullptr && known->is_hardware ? *known : own, own.values.back()});
+  }
+  return proposal;
+}
+
 void find_remedies(VariantRuns& runs,
                    const Runner& runner,
                    const RunResult& result,
@@ -50,6 +64,9 @@ void find_remedies(VariantRuns& runs,
                   {},
                   found);
   const std::vector<Candidate> suspects = suspects_for(written.plan, {}, result);
+  if (const std::optional<Guess> fleet = runs.calculated_fleet()) {
+    adviser.propose(proposal_of(SystemModel(written.plan), fleet->settings, suspects));
+  }
   adviser.try_replicas(lost_parts(written.plan, result));
   adviser.search(suspects);
   found.givens = adviser.find_givens(suspects);

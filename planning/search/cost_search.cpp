@@ -11,7 +11,6 @@
 
 #include "planning/cost/exclusions.h"
 #include "planning/faults/recovery.h"
-#include "planning/first_answers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/load_parameter.h"
 
@@ -106,9 +105,6 @@ CostReport find_cheapest(Trials& trials,
                     .currency = prices.currency(),
                     .moves_peaks = trials.moves_peaks()};
   trials.until_stopped([&] {
-    if (guess) {
-      look_at_fleet(trials, question.duty.settings, *guess);
-    }
     search.run(1, Rigour::kConfirmed);
     if (std::optional<Guess> best = search.cheapest() == nullptr ? std::nullopt : search.guess()) {
       best->is_confirmed = true;

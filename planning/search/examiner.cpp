@@ -8,6 +8,7 @@
 
 #include "planning/changing_load.h"
 #include "planning/faults/recovery.h"
+#include "planning/first_answers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/load_parameter.h"
 
@@ -21,18 +22,30 @@ void add_test(Sustained test, Examination& one) {
   }
 }
 
-void announce_first_run(Trials& trials, const Settings& fleet, const Duty& duty, Verdict verdict) {
-  if (verdict == Verdict::kInconclusive || std::ranges::any_of(trials.guesses(), &Guess::has_run)) {
+/// Announces the first verdict of a search, and withdraws it if a further test of that fleet fails.
+void announce_test(Trials& trials,
+                   const Settings& fleet,
+                   const Duty& duty,
+                   const Examination& one) {
+  const std::string name =
+      fleet.empty() ? "today's fleet" : fmt::format("{}", fmt::join(fleet, ", "));
+  const std::vector<Guess>& told = trials.guesses();
+  const bool is_met = one.outcome.verdict == Verdict::kMet;
+  const bool withdraws =
+      !is_met && !told.empty() && told.back().finding.starts_with(name + " meets ");
+  if (!withdraws && (!one.run || one.outcome.verdict == Verdict::kInconclusive ||
+                     std::ranges::any_of(told, &Guess::has_run))) {
     return;
   }
   trials.announce({.has_run = true,
-                   .finding = fmt::format("{}{} {} the objectives{}{}",
-                                          fleet.empty() ? "today's fleet" : "",
-                                          fmt::join(fleet, ", "),
-                                          verdict == Verdict::kMet ? "meets" : "misses",
+                   .finding = fmt::format("{} {} the objectives{}{}",
+                                          name,
+                                          is_met                                    ? "meets"
+                                          : one.outcome.verdict == Verdict::kMissed ? "misses"
+                                                                                    : "may miss",
                                           duty.settings.empty() ? "" : " with ",
                                           fmt::join(duty.settings, ", ")),
-                   .runs = "a first run"});
+                   .runs = withdraws ? "further tests" : "a first run"});
 }
 
 SurvivalTest::Scope scope_of(Rigour rigour) {
@@ -62,9 +75,7 @@ Duty duty_of(const Trials& trials, const std::string& target, const Conditions& 
 }
 
 Examiner::Examiner(Trials& trials, Conditions conditions)
-    : trials_(trials), conditions_(std::move(conditions)), survival_(trials, conditions_.survive) {
-  trials.save_events();
-}
+    : trials_(trials), conditions_(std::move(conditions)), survival_(trials, conditions_.survive) {}
 
 const Examination* Examiner::known_miss(const Settings& fleet, const Duty& duty) const {
   const Examination* miss = nullptr;
@@ -75,19 +86,42 @@ const Examination* Examiner::known_miss(const Settings& fleet, const Duty& duty)
   return miss;
 }
 
+bool Examiner::has_refuted(const Settings& fleet) const {
+  return std::ranges::any_of(known_, [&fleet](const auto& one) {
+    return one.first.first == fleet && one.second.outcome.verdict != Verdict::kMet;
+  });
+}
+
+std::shared_ptr<const RunResult> Examiner::facts_of(const Examination& one) {
+  constexpr double kRequestsMost = 25'000;
+  if (one.run) {
+    return one.run;
+  }
+  const ScenarioPlan plan = trials_.whole_plan(one.settings);
+  Diagnostics without_load;
+  Settings lower;
+  if (const auto load = LoadParameter::find(plan, "load", without_load)) {
+    const double share = std::min(kAdvisedUse / one.outcome.level,
+                                  kRequestsMost / std::max(requests_of_users(plan), 1.0));
+    lower = load->settings(load->round(share * load->value()));
+  }
+  SizedVariant calm =
+      trials_.sized(joined(one.settings, lower), RunPurpose::kTrial, trials_.needs());
+  return summary_of(trials_.measure(calm.scenario));
+}
+
 const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Rigour rigour) {
-  const bool is_screen = rigour == Rigour::kScreen;
-  if (const Examination* const miss = known_miss(fleet, duty);
-      miss != nullptr && (is_screen || !miss->is_of_slice)) {
+  if (const Examination* const miss = known_miss(fleet, duty)) {
     return *miss;
   }
   Examination& one = known_[{fleet, duty.size}];
   if (one.error) {
     throw ScriptError(*one.error);
   }
-  if (!is_screen && std::exchange(one.is_of_slice, false)) {
-    one.outcome = {};
+  if (one.is_short && trials_.needs().has_full_trials && !one.passed.contains("longer run") &&
+      one.outcome.verdict == Verdict::kMet) {
     one.passed.erase("objectives");
+    one.rigour = Rigour::kNone;
   }
   if (one.rigour >= rigour &&
       (one.rigour > Rigour::kScreen || one.suspicions == failed_tests_.size())) {
@@ -109,18 +143,16 @@ void Examiner::run_tests(Examination& one, const Settings& fleet, const Duty& du
   const auto test = [&](const std::string& name, bool is_wanted, const auto& run) {
     if (is_wanted && one.outcome.verdict == Verdict::kMet && one.passed.insert(name).second) {
       run();
-      if (one.outcome.verdict != Verdict::kMet) {
+      if (one.outcome.verdict != Verdict::kMet && one.run) {
         failed_tests_.insert(name);
       }
     }
   };
-  test("objectives", true, [&] { test_objectives(one, rigour); });
-  announce_first_run(trials_, fleet, duty, one.outcome.verdict);
-  const bool has_objectives = one.outcome.verdict == Verdict::kMet;
-  test("longer run", rigour == Rigour::kConfirmed, [&] {
-    const std::optional<RunResult> longer =
-        trials_.confirm(one.settings, size_of(*one.run), name_of(one));
-    add_test(longer ? judged(*longer, one.settings) : Sustained{Verdict::kInconclusive}, one);
+  test("objectives", true, [&] { test_objectives(one); });
+  announce_test(trials_, fleet, duty, one);
+  // A trial may lack the timeline and the limits of counts, so it is no verdict on the objectives.
+  test("longer run", rigour == Rigour::kConfirmed || (!is_screen && one.is_short), [&] {
+    test_longer_run(one);
   });
   one.outcome = survival_.after_failures(one.outcome, one.settings, &one.passed, scope_of(rigour));
   failed_tests_.insert("loss of " + one.outcome.shortfall.failure);
@@ -135,11 +167,13 @@ void Examiner::run_tests(Examination& one, const Settings& fleet, const Duty& du
        conditions_.availability && (!is_spared || failed_tests_.contains("availability")),
        [&] { test_availability(one, joined(duty.usual, fleet)); });
   trials_.tell(fmt::format("{}{}{}",
-                           is_screen ? "in the first tests " : "",
+                           !one.run    ? "by arithmetic "
+                           : is_screen ? "in the first tests "
+                                       : "",
                            one.settings.empty() ? "as written" : "with ",
                            fmt::join(one.settings, ", ")),
                one.outcome.verdict);
-  one.is_of_slice = one.is_of_slice && (!has_objectives || one.outcome.verdict == Verdict::kMet);
+  announce_test(trials_, fleet, duty, one);
   one.rigour = rigour;
   one.suspicions = failed_tests_.size();
 }
@@ -149,7 +183,7 @@ Sustained Examiner::judged(const RunResult& result, const Settings& settings) {
   const LoadTrial trial = judge_trial(result);
   if (trial.verdict == Verdict::kInconclusive && trial.holds) {
     const ScenarioPlan plan = trials_.whole_plan(settings);
-    if (has_daily_load(plan) && plan.keys.timeline.empty()) {
+    if (has_daily_load(plan) && plan.keys.timeline.empty() && !result.has_constant_load) {
       Sustained peak = sustained_in(trials_.run(
           trials_.load_at_peak(joined(settings, {fmt::format("run.seed={}", result.seed)}))));
       if (peak.verdict == Verdict::kMet) {
@@ -160,43 +194,34 @@ Sustained Examiner::judged(const RunResult& result, const Settings& settings) {
   return sustained_in(result);
 }
 
-/// False if the system is small, changes over its run, or has no slice with its bottleneck.
-bool Examiner::screen_on_slice(Examination& one) {
-  const std::optional<Reduction> reduction =
-      trials_.reduction_for(one.settings, Likeness::kBottleneck);
-  if (!reduction || reduction->slice.empty() || !is_steady(trials_.whole_plan(one.settings))) {
-    return false;
-  }
-  RunResult result =
-      trials_.reduced(reduction, [&] { return trials_.run(trials_.load(one.settings)); });
-  add_test(sustained_in(result), one);
-  one.run = summary_of(std::move(result));
-  return true;
-}
-
-void Examiner::test_objectives(Examination& one, Rigour rigour) {
-  one.is_of_slice = rigour == Rigour::kScreen && screen_on_slice(one);
-  if (one.is_of_slice) {
+void Examiner::test_objectives(Examination& one) {
+  const ScenarioPlan whole = trials_.whole_plan(one.settings);
+  if (std::optional<Shortfall> lack = shortfall_by_arithmetic(whole, survival_.states(whole))) {
+    one.outcome = {verdict_by_arithmetic(*lack), *lack, lack->full.value().busy};
     return;
   }
-  CompiledScenario scenario = trials_.load(one.settings);
-  std::optional<RunResult> result;
-  if (rigour != Rigour::kScreen && trials_.settling() && is_steady(scenario.plan)) {
-    // The run of a large system has so many requests that a second one would add nothing.
-    result = trials_.confirm(one.settings, {}, name_of(one));
-    one.passed.insert("longer run");
-  } else if (rigour == Rigour::kScreen && failed_tests_.contains("objectives")) {
-    result = trials_.early_miss(trials_.load(one.settings));
-  }
-  if (!result) {
-    result = trials_.run(scenario);
-  }
-  add_test(judged(*result, one.settings), one);
+  auto [variant, result] = trials_.run_trial(one.settings);
+  add_test(judged(result, one.settings), one);
   if (one.outcome.verdict != Verdict::kMissed) {
-    one.misfit = lack_of_processor(scenario.plan, *result);
+    one.misfit = lack_of_processor(variant.scenario.plan, result);
     one.outcome.verdict = one.misfit ? Verdict::kMissed : one.outcome.verdict;
   }
-  one.run = summary_of(std::move(*result));
+  one.is_short = variant.size.is_short;
+  one.plan = std::make_shared<ScenarioPlan>(std::move(variant.scenario.plan));
+  one.run = summary_of(std::move(result));
+}
+
+/// If it misses what a short trial has passed, the trials of other fleets would pass in vain too.
+void Examiner::test_longer_run(Examination& one) {
+  std::optional<SizedRun> longer = trials_.confirm(one.settings, *one.run, name_of(one));
+  add_test(longer ? judged(longer->result, one.settings) : Sustained{Verdict::kInconclusive}, one);
+  if (one.is_short && longer) {
+    if (one.outcome.verdict == Verdict::kMissed) {
+      trials_.use_full_trials();
+    }
+    one.plan = std::make_shared<ScenarioPlan>(std::move(longer->variant.scenario.plan));
+    one.run = summary_of(std::move(longer->result));
+  }
 }
 
 void Examiner::test_availability(Examination& one, const Settings& settings) {

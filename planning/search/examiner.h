@@ -32,7 +32,7 @@ struct Duty {
 
 enum class Rigour : std::uint8_t {
   kNone,
-  kScreen,      ///< the objectives, if possible on a slice, and what another fleet has failed
+  kScreen,      ///< the objectives in a trial, and what another fleet has failed
   kConditions,  ///< all of them
   kConfirmed,   ///< also a longer run with another seed
 };
@@ -42,17 +42,20 @@ struct Examination {
   Settings settings{};
   Sustained outcome{};
   Rigour rigour = Rigour::kNone;
-  std::shared_ptr<const RunResult> run{};  ///< without a failure
+  std::shared_ptr<const RunResult>
+      run{};  ///< without a failure; null if arithmetic has ruled the fleet out
   std::optional<MachineMisfit> misfit{};
   std::optional<AvailabilityReport> availability{};
-  std::set<std::string> passed{};      ///< the tests so far
-  std::size_t suspicions = 0;          ///< of the examiner, at the last test
-  bool is_of_slice = false;            ///< `run` is, and no run of the whole system has missed
-  std::optional<ScriptError> error{};  ///< that has ended its tests
+  std::set<std::string> passed{};              ///< the tests so far
+  std::size_t suspicions = 0;                  ///< of the examiner, at the last test
+  bool is_short = false;                       ///< `run` lacks a part of the written run
+  std::shared_ptr<const ScenarioPlan> plan{};  ///< of `run`
+  std::optional<ScriptError> error{};          ///< that has ended its tests
 };
 
 /// Tests fleets against all conditions: the objectives, the failures, a burst and the availability.
-/// It stops at the first test that a fleet fails, and repeats none.
+/// It stops at the first test that a fleet fails, and repeats none. Its examinations are the one
+/// record of the tested fleets, from which the progress and the answer of a stopped search come.
 class Examiner {
  public:
   /// `trials` must outlive it. Throws ScenarioError.
@@ -63,6 +66,9 @@ class Examiner {
 
   /// A miss at this duty or a smaller one; null if none is known.
   [[nodiscard]] const Examination* known_miss(const Settings& fleet, const Duty& duty) const;
+
+  /// True if a test of this fleet has not passed, at any duty.
+  [[nodiscard]] bool has_refuted(const Settings& fleet) const;
 
   /// Drops the availability from the conditions.
   void waive_availability();
@@ -76,10 +82,14 @@ class Examiner {
 
   [[nodiscard]] const SurvivalTest& survival() const { return survival_; }
 
+  /// A run that shows the resources and their keys. A fleet that arithmetic has ruled out gets a
+  /// load that it can carry, and no more than a cheap run needs.
+  [[nodiscard]] std::shared_ptr<const RunResult> facts_of(const Examination& one);
+
  private:
   void run_tests(Examination& one, const Settings& fleet, const Duty& duty, Rigour rigour);
-  void test_objectives(Examination& one, Rigour rigour);
-  [[nodiscard]] bool screen_on_slice(Examination& one);
+  void test_objectives(Examination& one);
+  void test_longer_run(Examination& one);
   void test_availability(Examination& one, const Settings& settings);
   [[nodiscard]] Sustained judged(const RunResult& result, const Settings& settings);
 

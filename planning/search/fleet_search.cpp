@@ -5,8 +5,10 @@
 
 #include "planning/changing_load.h"
 #include "planning/cost/exclusions.h"
+#include "planning/first_answers.h"
 #include "planning/search/key_effects.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/connection_checks.h"
 #include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
@@ -38,6 +40,20 @@ bool is_packed_worse(const std::string& path,
            const Packing* const same = find_in(other.packings, one.component, &Packing::component);
            return one.has_key(path) && same != nullptr && same->is_at_most(one);
          });
+}
+
+/// More instances can be worse: they open more connections, or each has a colder cache. True if
+/// `other` has less of such a harm than `missed`.
+bool relieves(const Configuration& other, const Configuration& missed) {
+  constexpr double kBusy = 0.5;
+  constexpr double kSame = 0.95;
+  if (missed.overbooks && !other.overbooks) {
+    return true;
+  }
+  return std::ranges::any_of(missed.loads, [&other](const auto& one) {
+    const auto same = other.loads.find(one.first);
+    return one.second > kBusy && same != other.loads.end() && same->second < kSame * one.second;
+  });
 }
 
 }  // namespace
@@ -111,6 +127,13 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
         lack_of_room(plan, question_.data, examiner_.conditions().reserve)}) {
     one.overload = one.overload.empty() ? reason : one.overload;
   }
+  if (const auto lack = one.overload.empty()
+                            ? shortfall_by_arithmetic(plan, examiner_.survival().states(plan))
+                            : std::nullopt;
+      lack && (question_.allows || question_.is_proposed ||
+               verdict_by_arithmetic(*lack) == Verdict::kMissed)) {
+    one.overload = lack->calculated.front().text;
+  }
   if (!question_.is_proposed || !lack_of_memory(written.plan())) {
     one.misfit = lack_of_memory(plan);
   }
@@ -119,7 +142,9 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
   for (const ResourceForecast& resource : steady_loads(Traffic::at_peak(plan)).known) {
     one.level =
         plan.controls.empty() && !resource.servers ? std::max(one.level, resource.load) : one.level;
+    one.loads[resource.name] = resource.load;
   }
+  one.overbooks = !overbooked_servers(plan).empty();
   one.packings = packings_of(plan);
   one.state = !one.overload.empty()                                 ? State::kFull
               : one.misfit                                          ? State::kMisfit
@@ -154,12 +179,6 @@ void FleetSearch::run(std::size_t wanted, Rigour rigour) {
     while (take_step(rank, rank == 0 ? rigour : Rigour::kConditions)) {
       sort();  // a run may raise the cost of a configuration
     }
-  }
-  // A slice never proves that no fleet is enough.
-  const auto largest = std::ranges::find(
-      configurations_.rbegin(), configurations_.rend(), true, &Configuration::is_of_slice);
-  if (cheapest() == nullptr && largest != configurations_.rend()) {
-    examine(*largest, std::max(rigour, Rigour::kConditions));
   }
 }
 
@@ -207,6 +226,13 @@ bool FleetSearch::take_step(std::size_t rank, Rigour rigour) {
   } else if (met == 0 && misses_ >= 2) {
     next = open.back();  // its miss rules out most others
   }
+  if (!examiner_.trials().can_afford_trial(question_.events_max)) {
+    is_exhaustive_ = false;
+    for (Configuration& one : configurations_) {
+      one.is_skipped = true;
+    }
+    return true;
+  }
   examine(*next, Rigour::kScreen);
   return true;
 }
@@ -217,7 +243,6 @@ void FleetSearch::examine(Configuration& one, Rigour rigour) {
   } catch (const ScriptError& error) {  // that says nothing about the other configurations
     one.shortfall = examiner_.trials().failed_in_script(name_of_trial(settings(one)), error);
     one.state = State::kMissed;
-    one.is_of_slice = false;
   }
   one.rigour = rigour;
   misses_ += one.state == State::kMet ? 0 : 1;
@@ -225,27 +250,30 @@ void FleetSearch::examine(Configuration& one, Rigour rigour) {
 
 void FleetSearch::note(Configuration& one, const Examination& examination) {
   const Verdict verdict = examination.outcome.verdict;
-  const ScenarioPlan of_run = examiner_.trials().load(examination.settings).plan;
+  if (!examination.run) {
+    one.shortfall = examination.outcome.shortfall;
+    one.overload = one.shortfall.calculated.front().text;
+    one.state = verdict == Verdict::kMissed ? State::kFull : State::kUnsure;
+    return;
+  }
+  const ScenarioPlan& of_run = *examination.plan;
   one.row = sweep_row(one.point, one.values, *examination.run);
   one.row.verdict = to_string(verdict);
   one.shortfall = examination.outcome.shortfall;
   one.misfit = examination.misfit;
-  one.is_of_slice = examination.is_of_slice;
   one.state = one.misfit                    ? State::kMisfit
               : verdict == Verdict::kMet    ? State::kMet
               : verdict == Verdict::kMissed ? State::kMissed
                                             : State::kUnsure;
-  one.bill =
-      bill_of(examiner_.trials().written(examination.settings),
-              one.is_of_slice ? BilledMonth{}
-                              : BilledMonth{.run = examination.run.get(), .run_plan = &of_run});
+  one.bill = bill_of(examiner_.trials().written(examination.settings),
+                     {.run = examination.run.get(), .run_plan = &of_run});
   one.cost = one.bill.fixed_dollars();
   if (one.state != State::kMissed && one.state != State::kUnsure) {
     return;
   }
   const KeyEffects effects(of_run, *examination.run);
   for (Configuration& other : configurations_) {
-    bool is_no_better = is_untried(other);
+    bool is_no_better = is_untried(other) && !relieves(other, one);
     for (std::size_t axis = 0; is_no_better && axis < one.values.size(); ++axis) {
       const std::string& path = grid_.axes()[axis].path;
       const std::string& value = other.values[axis];

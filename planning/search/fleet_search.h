@@ -55,8 +55,9 @@ struct Configuration {
   double level = 0;  ///< of its busiest resource, by arithmetic
   Rigour rigour = Rigour::kNone;
   std::vector<Packing> packings{};
-  bool is_skipped = false;   ///< even a larger one was undecided
-  bool is_of_slice = false;  ///< see Examination
+  bool is_skipped = false;                ///< even a larger one was undecided
+  std::map<std::string, double> loads{};  ///< of its resources, by arithmetic
+  bool overbooks = false;  ///< its pools can open more connections than a server accepts
 
   /// Inconclusive if it was not judged.
   [[nodiscard]] Verdict verdict() const;
@@ -71,6 +72,8 @@ struct FleetQuestion {
   double cost_below = std::numeric_limits<double>::infinity();
   /// napkin has chosen the values. Invalid ones are left out, and those without a price get a run.
   bool is_proposed = false;
+  /// No costly trial begins that would take all runs beyond these events.
+  double events_max = std::numeric_limits<double>::infinity();
   std::set<std::string> ordered{};  ///< further paths for which a larger value never hurts
   std::map<std::string, Settings> companions{};  ///< settings that come with a setting
 };
@@ -87,6 +90,9 @@ class FleetSearch {
 
   /// Tests only the costliest configuration. False if its miss rules out all others.
   [[nodiscard]] bool has_hope();
+
+  /// False if the limit on events has left a cheaper configuration untested.
+  [[nodiscard]] bool is_exhaustive() const { return is_exhaustive_; }
 
   /// The cheapest one that has passed its tests; null if there is none.
   [[nodiscard]] const Configuration* cheapest() const;
@@ -114,6 +120,7 @@ class FleetSearch {
   std::vector<Configuration> configurations_;
   std::size_t misses_ = 0;  // in the search for the present rank
   std::size_t runs_ = 0;
+  bool is_exhaustive_ = true;
 };
 
 }  // namespace napkin::planning

@@ -154,9 +154,7 @@ AnswerText load_text(const CapacityAnswer& answer) {
 /// How the answer was found and tested.
 std::string search_text(const CapacityReport& report) {
   std::string text;
-  if (report.reduction) {
-    text = fmt::format("The search used {}, without faults. ", planning::runs_of(report.reduction));
-  } else if (!report.slice.empty()) {
+  if (!report.slice.empty()) {
     text = fmt::format("Each run of the search was {} of the system. ", report.slice);
   } else if (std::ranges::any_of(report.answer.trials,
                                  [](const auto& one) { return one.second.is_short; })) {
@@ -176,12 +174,11 @@ std::string search_text(const CapacityReport& report) {
   if (!report.confirmed) {
     return text.substr(0, text.rfind(' '));
   }
-  return text +
-         fmt::format("Confirmed with another seed: the whole system sustains {} in {} run{} of {}.",
-                     report.answer.text(full->load),
-                     full->replications,
-                     full->replications == 1 ? "" : "s",
-                     exact_duration(full->duration.count()));
+  return text + fmt::format("Confirmed: the whole system sustains {} in {} run{} of {}.",
+                            report.answer.text(full->load),
+                            full->replications,
+                            full->replications == 1 ? "" : "s",
+                            exact_duration(full->duration.count()));
 }
 
 /// The loads that a stopped search has judged.
@@ -268,10 +265,12 @@ std::string breaks_first_text(const CapacityReport& report) {
         with_prefix(overload->arrivals_per_second),
         with_prefix(overload->capacity_per_second));
   }
-  return shortfall.full ? fmt::format("{} breaks first: it is {} busy at {}",
+  const std::string state = shortfall.calculated.empty() ? "" : shortfall.calculated.front().state;
+  return shortfall.full ? fmt::format("{} breaks first: it is {} busy at {}{}",
                                       shortfall.full->name,
                                       whole_percent(shortfall.full->busy),
-                                      load)
+                                      load,
+                                      state.empty() ? "" : ", " + state)
                         : "";
 }
 

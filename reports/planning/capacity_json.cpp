@@ -5,6 +5,7 @@
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
+#include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::reports {
@@ -62,8 +63,12 @@ Json json_of(const planning::CapacityReport& report) {
   if (report.uncertain) {
     document["uncertain"] = json_of(*report.uncertain);
   }
-  if (report.reduction) {
-    document["searched_on"] = report.reduction->text();
+  for (const auto& [load, trial] : answer.trials) {
+    if (trial.is_short && load == answer.capacity.lowest.value_or(load)) {
+      document["searched_on"] = fmt::format("{}the system for {}",
+                                            report.slice.empty() ? "" : report.slice + " of ",
+                                            exact_duration(trial.run->duration.count()));
+    }
   }
   if (const planning::Confirmation* const full = report.confirmation()) {
     document["full_run"] = Json::Object{{"load", full->load},

@@ -258,10 +258,6 @@ Findings findings_of(const CostReport& report) {
       answer.note(note);
     }
   }
-  const auto is_of_slice = [cheapest](const Configuration& one) {
-    return one.is_of_slice && one.state != State::kMet && cheapest != nullptr && &one < cheapest;
-  };
-  answer.note(std::ranges::any_of(report.configurations, is_of_slice) ? kRuledOutOnSlice : "");
   answer.note(report.conditions.survive.empty() ? "" : kBusiestDie);
   answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(states_text(report) + ". " + effort_text(report.effort) + ".");

@@ -17,7 +17,8 @@ namespace napkin::reports {
 
 namespace {
 
-std::string extra_cost_text(const planning::Remedy& fix, const Currency& currency) {
+template <class Fix>
+std::string extra_cost_text(const Fix& fix, const Currency& currency) {
   if (!fix.extra_cost) {
     return "price unknown";
   }
@@ -58,6 +59,33 @@ std::string fix_headline(const planning::FixReport& report) {
                      first.extra_cost ? " a month" : "");
 }
 
+/// How busy the best fix leaves the system, and the one with the advised room.
+std::string room_text(const planning::FixReport& report) {
+  if (!report.busiest || report.busiest->name.empty()) {
+    return "";
+  }
+  std::string text = fmt::format("With it, the busiest part is {}, at {}{}.",
+                                 report.busiest->name,
+                                 whole_percent(report.busiest->busy),
+                                 report.conditions.survive.empty() ? "" : " after the worst loss");
+  if (const std::optional<planning::RoomyFix>& roomy = report.roomy) {
+    text += fmt::format(" To stay within the advised {}, take {}: {}{}, at {} busy{}.",
+                        whole_percent(kAdvisedUse),
+                        fmt::join(roomy->settings, " and "),
+                        extra_cost_text(*roomy, report.prices.currency()),
+                        roomy->extra_cost ? " a month" : "",
+                        whole_percent(roomy->busiest.busy),
+                        roomy->is_confirmed ? "" : " (by arithmetic, without a run)");
+  }
+  return text;
+}
+
+Json busiest_json(const std::optional<FullPart>& part) {
+  return part && !part->name.empty()
+             ? Json(Json::Object{{"busy", part->busy}, {"name", part->name}})
+             : Json();
+}
+
 /// For each of its settings: "web.cores", "calls to db".
 std::vector<std::string> relieved_by(const planning::Remedy& fix) {
   std::vector<std::string> all;
@@ -87,6 +115,7 @@ Table fixes_table(const std::vector<planning::Remedy>& fixes, const Currency& cu
 Findings findings_of(const planning::FixReport& report, const LoadRequest& scenario) {
   Findings answer;
   answer.say(fix_headline(report));
+  answer.say(room_text(report));
   if (const std::string trouble = trouble_text(report.shortfall); !trouble.empty()) {
     answer.say(fmt::format("{} {}.",
                            report.before == Verdict::kMissed ? "Missed without a change:"
@@ -108,7 +137,7 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   }
   if (!report.advice.remedies.empty()) {
     answer.note(
-        "A further run with another seed has confirmed each fix. Costs are without data transfer.");
+        "A run of the whole system has confirmed each fix. Costs are without data transfer.");
   }
   answer.note(effort_text(report.effort) + ".");
   if (!report.advice.remedies.empty()) {
@@ -128,7 +157,15 @@ Json json_of(const planning::FixReport& report) {
                             {"relieves", relieved_by(fix)},
                             {"settings", fix.settings()}};
       });
+  const std::optional<planning::RoomyFix>& roomy = report.roomy;
+  const Json with_room = !roomy ? Json()
+                                : Json(Json::Object{{"busiest", busiest_json(roomy->busiest)},
+                                                    {"extra_dollars_per_month", roomy->extra_cost},
+                                                    {"is_confirmed", roomy->is_confirmed},
+                                                    {"settings", roomy->settings}});
   return versioned({{"before", to_string(report.before)},
+                    {"busiest", busiest_json(report.busiest)},
+                    {"with_room", with_room},
                     {"complete", report.stop_reason.empty()},
                     {"fixes", fixes},
                     {"events", report.effort.events},
@@ -140,7 +177,7 @@ Json json_of(const planning::FixReport& report) {
                     {"not_enough", report.advice.not_enough},
                     {"verdict", to_string(report.verdict())}},
                    "fix",
-                   {{"extra_dollars_per_month", "$ a month"}});
+                   {{"busy", "ratio"}, {"extra_dollars_per_month", "$ a month"}});
 }
 
 }  // namespace napkin::reports

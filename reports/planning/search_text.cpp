@@ -73,10 +73,20 @@ std::string trouble_text(const planning::Shortfall& shortfall) {
   if (shortfall.overload) {
     return shortfall.overload->component + " is overloaded";
   }
-  return shortfall.full
-             ? fmt::format(
-                   "{} is {} busy", shortfall.full->name, whole_percent(shortfall.full->busy))
-             : "";
+  if (!shortfall.full) {
+    return "";
+  }
+  const auto& [name, busy] = *shortfall.full;
+  if (shortfall.calculated.empty()) {
+    return fmt::format("{} is {} busy", name, whole_percent(busy));
+  }
+  const std::string& state = shortfall.calculated.front().state;
+  return fmt::format("{}{}{} {}",
+                     state,
+                     state.empty() ? "" : ", ",
+                     name,
+                     busy < 1 ? "would be " + whole_percent(busy) + " busy"
+                              : "would need " + whole_percent(busy) + " of its capacity");
 }
 
 std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice) {
@@ -85,6 +95,10 @@ std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice)
     return fmt::format("The largest cause of failed requests, with {}, is: {}.",
                        whole_percent(objective->worst_share),
                        objective->worst_fault);
+  }
+  if (!shortfall.calculated.empty()) {
+    const auto texts = collected(shortfall.calculated, &planning::CalculatedLoad::text);
+    return fmt::format("By arithmetic: {}.", fmt::join(texts, "; "));
   }
   if (!shortfall.run) {
     return "";

@@ -71,9 +71,6 @@ inline constexpr const char* kWhyAdvisedUse =
     "Above 70% busy, predicted latencies are unreliable: in comparisons with real servers, most "
     "were off by more than 50%.";
 
-inline constexpr const char* kRuledOutOnSlice =
-    "Cheaper fleets were ruled out on a slice of the system, where requests wait a little longer.";
-
 inline constexpr const char* kMovedPeaks =
     "The run of the scenario ends before the peak of its load, so these runs had that peak.";
 

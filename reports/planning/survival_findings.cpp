@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/event_text.h"
 #include "reports/planning/check_command.h"
@@ -71,14 +72,22 @@ void add_causes(const std::vector<Survival>& cases, Findings& answer) {
   std::set<std::string> groups;
   for (const Survival& one : cases) {
     if ((one.verdict == Verdict::kMissed || one.outage.is_lasting || one.outage.lacks_effort) &&
-        !one.fails_anyway && groups.insert(one.failure.group).second) {
+        !one.fails_anyway && one.load_share == 1 && groups.insert(one.failure.group).second) {
       answer.say(rule_text(one));
       answer.say(one.outage.lacks_effort ? "" : why_not_text(one.shortfall));
     }
   }
+  for (const Survival& one : cases) {
+    if (!one.shortfall.calculated.empty()) {
+      answer.say(fmt::format("Without {}, the run has passed, but by arithmetic {}.",
+                             one.failure.text(),
+                             trouble_text(one.shortfall)));
+      break;
+    }
+  }
   const auto needs_runs = [](const Survival& one) {
     return one.verdict == Verdict::kInconclusive && one.decisive.empty() && !one.fails_anyway &&
-           (one.outage.lacks_effort || one.shortfall.unmet);
+           one.load_share == 1 && (one.outage.lacks_effort || one.shortfall.unmet);
   };
   answer.say(std::ranges::any_of(cases, needs_runs)
                  ? "A larger --effort would decide the inconclusive cases."
@@ -95,6 +104,12 @@ std::string reason_of(const Survival& one) {
   }
   if (!one.decisive.empty()) {
     return "depends on " + one.decisive;
+  }
+  if (!one.shortfall.calculated.empty()) {
+    return "too busy by arithmetic";
+  }
+  if (one.load_share < 1 && one.verdict == Verdict::kInconclusive) {
+    return "untested at the full load";
   }
   const planning::Outage& outage = one.outage;
   const std::string manner =
@@ -264,6 +279,25 @@ std::string outage_text(const std::vector<Survival>& cases) {
       outage.slow > 0 ? fmt::format(" and {} slow", requests_text(outage.slow)) : "");
 }
 
+/// Names the cases that had only trials at a lower load; empty if there are none.
+std::string lower_load_text(const std::vector<Survival>& cases) {
+  std::vector<std::string> names;
+  double share = 1;
+  for (const Survival& one : cases) {
+    if (one.load_share < 1) {
+      names.push_back(one.failure.text());
+      share = one.load_share;
+    }
+  }
+  return names.empty()
+             ? ""
+             : fmt::format(
+                   "The worst losses ran at the full load. The others ran at {} of it, so "
+                   "their outages may be longer, and their counts are scaled up: {}.",
+                   whole_percent(share),
+                   fmt::join(names, ", "));
+}
+
 /// How many runs the verdicts rest on.
 std::string runs_text(const std::vector<Survival>& cases) {
   std::uint32_t most = 0;
@@ -305,6 +339,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
         "Harmed requests fail or are slow: they take over five times the p99 without the fault, "
         "plus 200ms.");
   }
+  answer.note(lower_load_text(report.cases));
   for (const InstanceSample& sample : report.samples) {
     answer.note(fmt::format(
         "A sample of {} stands for the {} instances of {}. It has the busiest one and every role.",
@@ -341,6 +376,7 @@ Json json_of(const planning::SurvivalReport& report) {
         {"failed", one.failed},
         {"warnings", one.notices.only(&Notice::is_warning).texts()},
         {"kills", one.failure.addresses},
+        {"load_share", one.load_share},
         {"manner", planning::is_silent(one.experiment) ? "silent" : "refuses"},
         {"setting", one.experiment.as_change().text()},
         {"missed", trouble_text(one.shortfall)},
@@ -365,6 +401,7 @@ Json json_of(const planning::SurvivalReport& report) {
        {"extrapolated_seconds", "s"},
        {"failed", "ratio"},
        {"failed_requests", "requests"},
+       {"load_share", "ratio"},
        {"outage_seconds", "s"},
        {"slow_requests", "requests"},
        {"still_harmed", "ratio"}});

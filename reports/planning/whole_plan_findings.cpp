@@ -170,9 +170,6 @@ void add_latencies(const WholePlan& plan, Findings& answer) {
                   ? "A low load may have too few requests for a verdict. The plan rests on the "
                     "confirmed load."
                   : "");
-  answer.note(plan.has_curve_of_slice
-                  ? "Except at the confirmed load, they ran on a slice of the system."
-                  : "");
 }
 
 /// What a stopped plan knows, and what it lacks.

@@ -82,7 +82,8 @@ double largest_fleet(const AddressBook& book, const ScenarioPlan::Part& part) {
 
 }  // namespace
 
-void check_connections(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+std::vector<OverbookedServer> overbooked_servers(const ScenarioPlan& plan) {
+  std::vector<OverbookedServer> servers;
   for (std::size_t server = 0; server < plan.parts.size(); ++server) {
     const ScenarioPlan::Part& part = plan.parts[server];
     const Profile::Limit* const accepted =
@@ -90,31 +91,38 @@ void check_connections(const ScenarioPlan& plan, Diagnostics& diagnostics) {
     if (accepted == nullptr) {
       continue;
     }
-    const double limit = accepted->size;
     const PartIndex index = plan.part_index();
     const AddressBook book(plan);
-    double sum = 0;
-    std::vector<std::string> terms;
+    OverbookedServer one{.part = &part, .accepted = accepted->size};
     for (const ScenarioPlan::Part& caller : plan.parts) {
       if (const double each = connections_to(plan, index, caller, server); each > 0) {
-        const double fleet = largest_fleet(book, caller);
-        sum += fleet * each;
-        terms.push_back(fmt::format("{} x {} of {}", fleet, each, caller.name));
+        one.callers.push_back({&caller, largest_fleet(book, caller), each});
+        one.wanted += one.callers.back().instances * each;
       }
     }
-    if (sum <= limit) {
-      continue;
+    if (one.wanted > one.accepted) {
+      servers.push_back(std::move(one));
     }
+  }
+  return servers;
+}
+
+void check_connections(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  for (const OverbookedServer& server : overbooked_servers(plan)) {
+    const ScenarioPlan::Part& part = *server.part;
+    const auto terms = collected(server.callers, [](const OverbookedServer::Caller& one) {
+      return fmt::format("{} x {} of {}", one.instances, one.each, one.part->name);
+    });
     // Warnings at the values of a product are not shown.
     const NodeEntry* const key = part.node.find("max_connections");
     const bool is_written = key != nullptr && key->value.mark().origin() != Origin::kProduct;
     diagnostics.warn(is_written ? *key : *part.node.find("kind"),
                      fmt::format("the pools of the largest fleet can open {} connections ({}), but "
                                  "{} accepts {}; lower max of the pools, or raise max_connections",
-                                 sum,
+                                 server.wanted,
                                  fmt::join(terms, " and "),
                                  part.name,
-                                 limit));
+                                 server.accepted));
   }
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "planning/run_size.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
 #include "teaching/judge/deciding_step.h"
@@ -248,10 +249,15 @@ class DesignJudge {
     sort_loads(round.loads);
   }
 
-  /// A design may leave a zone empty.
+  /// A design may leave a zone empty. A round has the size of any other verdict.
   [[nodiscard]] CompiledScenario read(const LoadRequest& request) const {
     CompiledScenario scenario = request_.runner.load(request);
     scenario.plan.allows_empty_places = true;
+    // A round asks about its own curve of load, and has its own number of runs.
+    planning::RunSize size = planning::size_of_run(
+        scenario.plan, planning::RunPurpose::kVerdict, {.follows_curve = true});
+    size.replications = scenario.plan.keys.run.replications;
+    size.apply_to(scenario.plan);
     return scenario;
   }
 

@@ -170,8 +170,9 @@ class Agreement(Case):
 class Stops(Case):
     def test_a_signal_keeps_the_verdicts_so_far(self):
         # Reading and building each variant takes most of the time here, so most signals arrive then.
+        # Without any work, arithmetic knows no limit, and the search begins at the written load.
         for delay in (0.01,) if IS_SAMPLE else (0, 0.01, 0.02, 0.04):
-            with self.start(WEB, "--max=load", "--set=web.replicas=2000", "-j1",
+            with self.start(WEB, "--max=load", "--set=web.replicas=2000", "--set=web.on.get=[{wait: 4ms}]", "-j1",
                             env=os.environ | {"NAPKIN_NOTICES": "1"}) as process:
                 self.assertIn("met at 40/s", next(line for line in process.stderr if "so far" in line))
                 time.sleep(delay)

@@ -94,7 +94,8 @@ class LaterFleets(Pairs):
         self.assertEqual(self.notices(3, MERGE)["later_overload"], "invalid")
         self.assertIn("timeline, db is full at 130/s", self.napkin(0, "estimate", MERGE, "db.write=15.4ms"))
         self.assertRegex(self.napkin(1, "plan --max load --effort 0", MERGE), r"Handles 1[12]\d/s")
-        self.assertIn("500ms, because the run ends during", self.napkin(0, "plan --fix --effort 0", MERGE))
+        self.assertIn("after the changes of the timeline, db would need 120% of its capacity",
+                      self.napkin(0, "plan --fix --effort 0", MERGE))
 
     def test_nor_is_a_roll_to_fewer_cores(self):
         self.assertIn("later_overload", self.notices(
@@ -155,7 +156,11 @@ class Moves(Pairs):
         reads = ("users.calls=db.read", "db={replicas: 3, read_from: replicas, read: 16ms}",
                  "expect=[p95(read) < 300ms]")
         survive = ["plan", "--survive", "any 1 of db"]
-        self.assertIn("2 of 6 cases recover", self.napkin(1, survive, MERGE, *reads))
+        text = self.napkin(1, survive, MERGE, *reads)
+        self.assertEqual(text.count("NO no end"), 4)
+        # A promoted replica keeps its reads only until a write tells the callers of its new role.
+        self.assertIn("Without db.shard[0].primary, the run has passed, but by arithmetic the replicas of db would "
+                      "need 120% of its capacity", text)
         self.assertIn("all 6 cases", self.napkin(0, survive, MERGE, *reads, "load=60/s"))
 
     def test_a_merge_that_is_rolled_back_leaves_all_shards(self):

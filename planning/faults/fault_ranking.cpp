@@ -1,0 +1,90 @@
+#include "planning/faults/fault_ranking.h"
+
+#include <algorithm>
+#include <numeric>
+#include <tuple>
+
+#include "planning/changing_load.h"
+#include "sim/base/ranges.h"
+#include "sim/model/states.h"
+#include "sim/model/system_model.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin::planning {
+
+std::optional<FaultTrials> trials_for_ranking(const FaultTrials& faults, std::size_t cases) {
+  constexpr double kShareMost = 0.25;
+  // Callers notice a dead server by their requests, so these must not become too few.
+  constexpr double kRequestsLeast = 400;
+  constexpr double kRequestsEnough = 2000;
+  constexpr double kShareUsual = 0.1;
+  constexpr double kShareLeast = 0.02;
+  constexpr double kCheapEvents = 4e6;
+  double requests = 0;
+  for (const OperationResult& operation : faults.healthy().operations) {
+    if (operation.closed_loop) {
+      return std::nullopt;
+    }
+    requests += operation.in_background ? 0 : faults.healthy().per_second(operation.tally.arrived);
+  }
+  requests = std::max(requests, 1.0);
+  const double share = std::max(std::clamp(kRequestsEnough / requests, kShareLeast, kShareUsual),
+                                kRequestsLeast / requests);
+  const bool is_cheap = 2 * faults.events_of_trial() * static_cast<double>(cases) <= kCheapEvents;
+  return is_cheap || share > kShareMost ? std::nullopt : faults.at_lower_load(share);
+}
+
+FaultRank rank_of(const FaultTrials& light, const FailureCase& failure, const FaultTrial& trial) {
+  const Outage& outage = trial.outage;
+  // The mean of a short stretch at a low load is noisy, and arithmetic lacks some failures.
+  double level = 0;
+  const SystemModel model(light.plan());
+  const SystemState state = state_without(model, failure.addresses, sizes_after_timeline(model));
+  for (const StateLoad& one : worst_loads(Traffic::at_peak(light.plan()), {state})) {
+    level = std::max(level, one.resource.rejects ? 0 : one.resource.load);
+  }
+  const double measured = trial.result.bottleneck ? trial.result.bottleneck->level : 0;
+  return {.group = failure.group,
+          .passes = trial.sustained != Verdict::kMissed && !outage.has_no_end && outage.is_known,
+          .is_silent = is_silent(trial.experiment),
+          .outage = outage.length,
+          .harmed = (outage.failed + outage.slow) / light.load_share(),
+          .level = (measured > 0 ? std::max(measured, (measured + level) / 2) : level) /
+                   light.load_share()};
+}
+
+std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& ranks, bool may_tip) {
+  constexpr double kNoise = 1.1;  // of a level
+  std::vector<std::size_t> order(ranks.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {}, [&ranks](std::size_t index) {
+    const FaultRank& one = ranks[index];
+    return std::tuple(one.passes, one.level <= 1, -one.outage, -one.harmed, index);
+  });
+  std::vector<FullLoadCase> chosen;
+  for (const std::size_t index : order) {
+    const FaultRank& own = ranks[index];
+    const auto is_in_group = [&](const FullLoadCase& one) {
+      return ranks[one.index].group == own.group;
+    };
+    const auto is_busier = [&](const FaultRank& other) {
+      return other.group == own.group && other.level > own.level;
+    };
+    const auto is_as_busy = [&](const FullLoadCase& one) {
+      return is_in_group(one) &&
+             (is_full(own.level) ? 1 : kNoise) * ranks[one.index].level >= own.level;
+    };
+    const bool is_silent = own.is_silent || own.harmed == 0;
+    if (!own.passes || (may_tip && own.harmed > 0)) {
+      chosen.push_back({index});
+    } else if (std::ranges::none_of(chosen, is_in_group)) {
+      chosen.push_back({index, is_silent ? HostFault::kPowerFailure : HostFault::kCrash});
+    } else if (std::ranges::none_of(ranks, is_busier) && std::ranges::none_of(chosen, is_as_busy)) {
+      // Both manners leave the same servers, and the milder one gets there sooner.
+      chosen.push_back({index, own.is_silent ? HostFault::kCrash : HostFault::kPowerFailure, true});
+    }
+  }
+  return chosen;
+}
+
+}  // namespace napkin::planning
