@@ -66,7 +66,8 @@ Capacity LoadSearch::found() const {
   return {bracket(has_good_values).below, bracket(is_met).below, bracket(is_possible).above};
 }
 
-/// Leaves out the idle trials below the first load that is met.
+/// Leaves out the idle trials below the first load that is met, and a doubt about good values
+/// that a higher load has dispelled.
 LoadSearch::Bracket LoadSearch::bracket(
     const std::function<bool(const LoadTrial&)>& is_good) const {
   auto first = std::ranges::find_if(
@@ -75,7 +76,10 @@ LoadSearch::Bracket LoadSearch::bracket(
   Bracket bracket;
   for (auto one = first; one != trials_.end(); ++one) {
     const auto& [load, trial] = *one;
-    if (!is_good(trial)) {
+    const auto decided = std::find_if(one, trials_.end(), [](const auto& later) {
+      return later.second.verdict != Verdict::kInconclusive || !later.second.holds;
+    });
+    if (!is_good(trial) && (decided == trials_.end() || !is_met(decided->second))) {
       bracket.above = load;
       break;
     }
@@ -118,7 +122,18 @@ std::optional<double> LoadSearch::next_load() const {
       widest = width;
     }
   }
-  return next;
+  return next ? next : load_above_doubt();
+}
+
+/// A doubt about good values may be chance, so a wide gap above it gets a trial.
+std::optional<double> LoadSearch::load_above_doubt() const {
+  constexpr double kWide = 1.15;
+  const std::optional<double> doubt = bracket(is_met).above;
+  const auto next = doubt ? trials_.upper_bound(*doubt) : trials_.end();
+  return next != trials_.end() && is_near_limit(trials_.at(*doubt)) && trials_.at(*doubt).holds &&
+                 next->first > kWide * *doubt
+             ? untried(std::sqrt(*doubt * next->first))
+             : std::nullopt;
 }
 
 /// The steps grow, because the estimate of the trials may be wrong.

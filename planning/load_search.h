@@ -73,6 +73,7 @@ class LoadSearch {
   [[nodiscard]] std::optional<double> next_load() const;
   [[nodiscard]] std::optional<double> load_above() const;
   [[nodiscard]] std::optional<double> load_below() const;
+  [[nodiscard]] std::optional<double> load_above_doubt() const;
   [[nodiscard]] std::optional<double> untried(double load) const;
   [[nodiscard]] std::optional<double> load_between(const Bracket& bracket) const;
 

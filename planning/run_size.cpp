@@ -380,6 +380,12 @@ RunNeeds needs_after(RunNeeds needs,
   return needs;
 }
 
+bool has_enough_requests(const ScenarioPlan& plan) {
+  const RunKeys& run = plan.keys.run;
+  return rate_of_users(Traffic::at_peak(plan)) * to_seconds(run.duration - run.warm_up.length) >=
+         kTrialRequests;
+}
+
 double events_of_run(const ScenarioPlan& plan) {
   const Duration length = plan.keys.run.duration;
   return kEventsOfCall * requests_of(traffic_between(plan, Time{0}, length)) * to_seconds(length);

@@ -66,6 +66,9 @@ struct RunSize {
                                    const RunSize& size,
                                    const RunResult& result);
 
+/// True if a run of this plan has so many requests that a second replication adds little.
+[[nodiscard]] bool has_enough_requests(const ScenarioPlan& plan);
+
 /// The events of one exact run, by arithmetic. Users who wait for replies do not count.
 [[nodiscard]] double events_of_run(const ScenarioPlan& plan);
 

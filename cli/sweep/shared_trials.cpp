@@ -55,8 +55,8 @@ auto fields_of(Fault& one) {
 }
 
 auto fields_of(planning::FaultRank& one) {
-  auto& [a, b, c, d, e, f] = one;
-  return std::tie(a, b, c, d, e, f);
+  auto& [a, b, c, d, e, f, g] = one;
+  return std::tie(a, b, c, d, e, f, g);
 }
 
 /// The shortfall stays behind, see `judge_on_crew`.

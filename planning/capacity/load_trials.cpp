@@ -151,7 +151,8 @@ void search_capacity(Trials& trials,
       }
     }
     trials.tell("at " + answer.text(load), trial->judged.verdict);
-    if (answer.trials.empty()) {
+    if (answer.trials.empty() &&
+        (trial->judged.holds || trial->judged.verdict == Verdict::kMissed)) {
       announce(trial->judged.holds ? Capacity{.load = load, .lowest = {}, .highest = {}}
                                    : Capacity{.load = {}, .lowest = {}, .highest = load});
     }

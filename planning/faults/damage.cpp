@@ -72,9 +72,7 @@ DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
   settings_ = joined(std::move(settings_), settings_of(SystemModel(plan_).without_spikes()));
   constexpr double kRequestsWanted = 20'000;
   for (Duration length = kFirstHold;; length *= 8) {
-    CompiledScenario scenario = trials.load_for(settings_, {}, first_fault_, first_fault_ + length);
-    scenario.plan.expectations.clear();
-    scenario.plan.skips_copies_before = time_for_shrinking(plan_);
+    CompiledScenario scenario = load(trials, {}, first_fault_ + length);
     healthy_ = trials.run(scenario);
     double requests = 0;
     for (const OperationResult& operation : healthy_.operations) {
@@ -84,6 +82,17 @@ DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
       break;
     }
   }
+}
+
+CompiledScenario DamageTrials::load(const Trials& trials,
+                                    const Experiment& experiment,
+                                    Time until) const {
+  CompiledScenario scenario = trials.load_for(settings_, experiment, first_fault_, until);
+  ScenarioPlan& plan = scenario.plan;
+  plan.expectations.clear();
+  plan.skips_copies_before = time_for_shrinking(plan_);
+  plan.keys.run.replications = has_enough_requests(plan) ? 1 : kReplicationsFirst;
+  return scenario;
 }
 
 /// Some seconds of real time.
@@ -142,10 +151,7 @@ Damage DamageTrials::observe(Trials& trials, const Schedule& schedule) const {
     last = std::max(last, fault.at + *fault.length);
     return fault;
   })};
-  CompiledScenario scenario =
-      trials.load_for(settings_, experiment, first_fault_, last + schedule.afterwards);
-  scenario.plan.expectations.clear();
-  scenario.plan.skips_copies_before = time_for_shrinking(plan_);
+  CompiledScenario scenario = load(trials, experiment, last + schedule.afterwards);
   // Only the lasting harm of a single fault gets a cause.
   scenario.plan.keys.run.trace =
       schedule.faults.size() == 1 && schedule.held > kFirstHold && schedule.repetition == 0;

@@ -51,6 +51,9 @@ class DamageTrials {
     std::uint64_t repetition = 0;
   };
 
+  [[nodiscard]] CompiledScenario load(const Trials& trials,
+                                      const Experiment& experiment,
+                                      Time until) const;
   [[nodiscard]] Damage observe(Trials& trials, const Schedule& schedule) const;
   [[nodiscard]] Duration affordable() const;
 

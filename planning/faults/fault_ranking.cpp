@@ -12,6 +12,30 @@
 
 namespace napkin::planning {
 
+namespace {
+
+/// The requests to a part, which may be outside of the system.
+std::int64_t requests_to(const std::string& part, const RunResult& run) {
+  const auto* const own = find_in(run.components, part, &ComponentResult::name);
+  const auto outside = run.outside_calls.find(part);
+  return own != nullptr                       ? own->calls_to_it().arrived
+         : outside != run.outside_calls.end() ? outside->second.arrived
+                                              : 0;
+}
+
+std::vector<double> diverted_in(const RunResult& trial, const FaultTrials& light) {
+  constexpr double kTimes = 2;
+  constexpr std::int64_t kRequestsLeast = 10;
+  const RunResult& healthy = light.healthy();
+  return collected(light.plan().parts, [&](const ScenarioPlan::Part& part) {
+    const std::int64_t requests = requests_to(part.name, trial);
+    const double rate = requests < kRequestsLeast ? 0 : trial.per_second(requests);
+    return rate > kTimes * healthy.per_second(requests_to(part.name, healthy)) ? rate : 0;
+  });
+}
+
+}  // namespace
+
 std::optional<FaultTrials> trials_for_ranking(const FaultTrials& faults, std::size_t cases) {
   constexpr double kShareMost = 0.25;
   // Callers notice a dead server by their requests, so these must not become too few.
@@ -50,11 +74,12 @@ FaultRank rank_of(const FaultTrials& light, const FailureCase& failure, const Fa
           .outage = outage.length,
           .harmed = (outage.failed + outage.slow) / light.load_share(),
           .level = (measured > 0 ? std::max(measured, (measured + level) / 2) : level) /
-                   light.load_share()};
+                   light.load_share(),
+          .diverted = diverted_in(trial.result, light)};
 }
 
 std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& ranks, bool may_tip) {
-  constexpr double kNoise = 1.1;  // of a level
+  constexpr double kNoise = 1.1;  // of a level or a rate
   std::vector<std::size_t> order(ranks.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::sort(order, {}, [&ranks](std::size_t index) {
@@ -74,12 +99,23 @@ std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& rank
       return is_in_group(one) &&
              (is_full(own.level) ? 1 : kNoise) * ranks[one.index].level >= own.level;
     };
+    const auto diverts_more = [&](std::size_t part) {
+      return own.diverted[part] > 0 && std::ranges::none_of(chosen, [&](const FullLoadCase& one) {
+               return is_in_group(one) &&
+                      kNoise * ranks[one.index].diverted.at(part) >= own.diverted[part];
+             });
+    };
+    bool needs_own_survivors =
+        std::ranges::none_of(ranks, is_busier) && std::ranges::none_of(chosen, is_as_busy);
+    for (std::size_t part = 0; part < own.diverted.size(); ++part) {
+      needs_own_survivors = needs_own_survivors || diverts_more(part);
+    }
     const bool is_silent = own.is_silent || own.harmed == 0;
     if (!own.passes || (may_tip && own.harmed > 0)) {
       chosen.push_back({index});
     } else if (std::ranges::none_of(chosen, is_in_group)) {
       chosen.push_back({index, is_silent ? HostFault::kPowerFailure : HostFault::kCrash});
-    } else if (std::ranges::none_of(ranks, is_busier) && std::ranges::none_of(chosen, is_as_busy)) {
+    } else if (needs_own_survivors) {
       // Both manners leave the same servers, and the milder one gets there sooner.
       chosen.push_back({index, own.is_silent ? HostFault::kCrash : HostFault::kPowerFailure, true});
     }

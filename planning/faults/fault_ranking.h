@@ -26,6 +26,8 @@ struct FaultRank {
   Duration outage{0};
   double harmed = 0;  ///< requests, at the full load
   double level = 0;   ///< of the busiest survivor, at the full load
+  /// For each part of the plan, its requests a second if the failure has multiplied them; else 0.
+  std::vector<double> diverted{};
 };
 
 [[nodiscard]] FaultRank rank_of(const FaultTrials& light,
@@ -39,10 +41,11 @@ struct FullLoadCase {
   bool is_milder = false;
 };
 
-/// The failures that need the full load, the worst first. Of each group, these are
-/// the one with the longest outage and the one that leaves the busiest survivor. So are all that
-/// have not passed, and in a system that `may_tip` into a lasting overload, all that harm a
-/// request.
+/// The failures that need the full load, the worst first. Of each group, these are the one with the
+/// longest outage and the one that leaves the busiest survivor. A fallback may have a limit that no
+/// utilisation shows, so each part also meets the failure that diverts the most requests to it.
+/// Further cases are all that have not passed, and in a system that `may_tip` into a lasting
+/// overload, all that harm a request.
 [[nodiscard]] std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& ranks,
                                                             bool may_tip);
 

@@ -76,6 +76,17 @@ bool has_busy_unknown(const ScenarioPlan& plan, const RunResult& calm) {
   return false;
 }
 
+/// True if open requests can fill a memory. The instance then dies, and the others get its load.
+bool may_die_of_load(const ScenarioPlan& plan, const RunResult& calm, bool by_fault) {
+  return std::ranges::any_of(calm.components, [&](const ComponentResult& one) {
+    return !one.instances.empty() &&
+           find_in(one.instances.front().resources,
+                   Exhaustion::kKills,
+                   &ResourceResult::exhaustion) != nullptr &&
+           (by_fault || reaches_busy_part(plan, calm, {one.name}, kFillsInBurst));
+  });
+}
+
 /// The time that a burst needs to leave the system overloaded; nothing if it cannot. A fault also
 /// turns all attempts loose on a part, so it needs less load than a burst.
 std::optional<Duration> time_to_tip(const SystemModel& model,
@@ -88,7 +99,8 @@ std::optional<Duration> time_to_tip(const SystemModel& model,
   const auto overbooks = [&](const OverbookedServer& one) {
     return by_fault || reaches_busy_part(plan, calm, {one.part->name}, kFillsInBurst);
   };
-  if (has_busy_unknown(plan, calm) || std::ranges::any_of(overbooked_servers(plan), overbooks)) {
+  if (has_busy_unknown(plan, calm) || may_die_of_load(plan, calm, by_fault) ||
+      std::ranges::any_of(overbooked_servers(plan), overbooks)) {
     length = kLeast;
   }
   for (const ComponentModel& component : model.components()) {
@@ -248,9 +260,9 @@ std::optional<Shortfall> collapse_in_runs(Trials& trials,
       is_lost =
           is_lost || (verdict == Verdict::kMissed && after >= (is_full ? aftermath : kPatience));
     }
-    const Duration later = after < aftermath   ? aftermath
-                           : after < kPatience ? kPatience
-                                               : 4 * after;
+    const Duration later = after < kPatience
+                               ? std::min(2 * after, after < aftermath ? aftermath : kPatience)
+                               : 4 * after;
     return recovers || is_lost ? std::nullopt : std::optional(over + later);
   };
   const Pacing pacing{.first_pause = over + kLookAfterBurst, .next_pause = next};

@@ -19,8 +19,9 @@ struct Burst {
 };
 
 /// True if a system may stay overloaded although arithmetic finds room in it: it has consumers, its
-/// attempts may exceed the capacity of a part, its pools exceed a limit on connections, or only a
-/// run shows the load of a busy resource. `calm` is a run without a fault.
+/// attempts may exceed the capacity of a part, its pools exceed a limit on connections, open
+/// requests can fill a memory, or only a run shows the load of a busy resource. `calm` is a run
+/// without a fault.
 [[nodiscard]] bool may_stay_overloaded(const ScenarioPlan& plan, const RunResult& calm);
 
 /// Nothing if a burst would fill no part that may stay overloaded, or if no load can rise. `calm`

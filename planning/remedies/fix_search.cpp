@@ -94,7 +94,9 @@ class FixSearch {
 
   /// If several parts are full, no single change shows a gain. A burst may need more reserve.
   void propose_calculated(const Guess& guess, Adviser& adviser) {
-    adviser.propose(proposal_of(guess.settings));
+    Remedy announced = proposal_of(guess.settings);
+    announced.changes.front().candidate.weight = HUGE_VAL;  // no fix of the same price displaces it
+    adviser.propose(std::move(announced));
     for (const double level : std::span(kCalculatedLevels).subspan(1)) {
       const bool is_needed = guess.settings.size() > 1 && !adviser.open_goals().empty();
       if (const auto larger = is_needed ? calculated({}, level) : std::nullopt) {
@@ -305,6 +307,7 @@ class FixSearch {
       used[change.candidate.path] = change.value;
     }
     std::vector<Axis> axes;
+    bool has_all_keys = true;
     for (const auto& [path, candidate] : known_) {
       Axis axis{path, {""}};
       std::map<double, std::string> by_cost;  // the largest value for each price
@@ -317,12 +320,18 @@ class FixSearch {
                            collected(by_cost, [](const auto& one) { return one.second; }));
       const bool is_too_large =
           candidate.is_hardware && Grid(axes).size() * axis.values.size() > kConfigurationsMax;
-      report_.is_exhaustive = report_.is_exhaustive && !is_too_large;
+      has_all_keys = has_all_keys && !is_too_large;
       axes.push_back(is_too_large || !candidate.is_hardware ? Axis{path, {used[path]}}
                                                             : std::move(axis));
     }
     propose_cheapest(axes, cost, adviser);
-    undercut_ = report_.advice.remedies.front().settings();
+    const Settings found = report_.advice.remedies.front().settings();
+    if (!has_all_keys && found != best.settings()) {
+      undercut(adviser);  // fewer fleets are cheaper than that one, so more keys fit
+      return;
+    }
+    report_.is_exhaustive = report_.is_exhaustive && has_all_keys;
+    undercut_ = found;
   }
 
   Examiner& examiner_;

@@ -51,6 +51,7 @@ class RunSigns {
       add_wait(one.component, one.resource, one.resource);
       raise(one.component, kAtTheCause);
       overloaded_.push_back(one.component);
+      has_failures_ = has_failures_ || one.load > 1;
     }
     for (const ExpectationResult& objective : result.expectations) {
       const std::string& target = objective.measure.target;

@@ -120,6 +120,9 @@ FullPart busiest_part(const ScenarioPlan& plan,
     return calculated;
   }
   const Bottleneck& limit = *run->bottleneck;
+  if (limit.resource == "cores" && !run->steady) {
+    return calculated;  // its level is that of the busiest moment
+  }
   return {limit.component + (limit.resource == "cores" ? "" : "." + limit.resource), limit.level};
 }
 

@@ -253,6 +253,8 @@ void FleetSearch::note(Configuration& one, const Examination& examination) {
   if (!examination.run) {
     one.shortfall = examination.outcome.shortfall;
     one.overload = one.shortfall.calculated.front().text;
+    one.row.values = one.values;
+    one.row.verdict = to_string(verdict);
     one.state = verdict == Verdict::kMissed ? State::kFull : State::kUnsure;
     return;
   }

@@ -189,7 +189,7 @@ std::vector<html::Chart> cost_charts(const CostReport& report) {
 /// Why a configuration got no run; empty if it got one.
 std::string_view reason_without_run(const Configuration& one) {
   return !one.row.measures.empty()       ? ""
-         : one.state == State::kFull     ? "full by arithmetic"
+         : !one.overload.empty()         ? "full by arithmetic"
          : one.state == State::kExceeded ? "a larger one missed"
          : one.state == State::kMisfit   ? "machine too small"
          : one.state == State::kUnpriced ? "no price"

@@ -36,6 +36,20 @@ std::vector<PoolUse> pool_uses_of(const Profile& profile) {
   return uses;
 }
 
+/// True if a step without a pool of its own calls a server whose `client` gives its callers one.
+bool shares_pool_of_callee(const ScenarioPlan& plan,
+                           const PartIndex& index,
+                           const ScenarioPlan::Part& caller,
+                           std::size_t server) {
+  const auto uses_it = [&](const Profile::Call& call) {
+    return !call.pool && index.resolve(call.to.component, plan.scope_of(caller)) == server;
+  };
+  return plan.parts[server].plan.profile.caller_pool &&
+         std::ranges::any_of(caller.plan.profile.operations, [&](const Profile::Operation& one) {
+           return std::ranges::any_of(one.calls, uses_it);
+         });
+}
+
 /// The connections that one instance of `caller` can open to a server of the part `server`.
 double connections_to(const ScenarioPlan& plan,
                       const PartIndex& index,
@@ -62,7 +76,9 @@ double connections_to(const ScenarioPlan& plan,
       }
     }
   }
-  double sum = 0;
+  double sum = shares_pool_of_callee(plan, index, caller, server)
+                   ? plan.parts[server].plan.profile.caller_pool->size
+                   : 0;
   for (const auto& [pool, size] : sizes) {
     sum += size;
   }

@@ -1,8 +1,9 @@
-"""large_plans.py NAPKIN [NAME...]: the events that the answers of `plan` need, from 500 to 1M requests a second.
+"""large_plans.py NAPKIN [NAME...]: the events that `plan` and `why` need, from 300 to 1M requests a second.
 
 A NAME is a question (ads-max), a system (ads), or a kind of question (max). Events and answers are the same on every
 machine. An answer is LATE if its first run or its confirmation needs more events than the goal. It is WRONG if it is
 undecided, reports no events, or is too far from the planted limit. Both fail the benchmark.
+The events of `why` count from its verdict to its first confirmed remedy.
 The percentage after a load is its distance from the planted limit.
 The NAME theory prints the arithmetic behind the limits on latency instead.
 """
@@ -54,6 +55,20 @@ class Question:
     arguments: str
     events_max: float
     limit: Limit | None = None
+    command: str = "plan"
+
+
+# Systems with a daily load, an autoscaler, a timeline or a queue, and the components whose servers may die.
+ORDINARY = {"saas": "app, db", "api": "alb, api, cache, db", "parcels": "api, db",
+            "feed": "web, topic, fanout, timelines, posts", "ring": "gateway, store"}
+
+
+def question_about(name: str, kind: str) -> Question:
+    options, events_max = {"why": ("--load 3x", 10e6), "max": ("--max load", 15e6), "fix": ("--fix --load 3x", 15e6),
+                           "zone": ("--survive zone", 30e6),
+                           "any": (f"--survive 'any 1 of {ORDINARY.get(name)}'", 30e6)}[kind]
+    return Question(f"{shlex.quote(str(HERE / 'large_plans' / name))}.yaml {options} --json",
+                    20e6 if name == "chat" else events_max, command="why" if kind == "why" else "plan")
 
 
 QUESTIONS = {
@@ -67,6 +82,10 @@ QUESTIONS = {
                                 20e6, Limit(load))
     for name, (p99, load) in LATENCIES.items()
 } | {
+    f"{name}-{kind}": question_about(name, kind) for name in ORDINARY for kind in ("why", "max", "fix", "zone", "any")
+} | {
+    f"chat-{kind}": question_about("chat", kind) for kind in ("max", "fix")
+} | {
     "helpdesk-plan": Question(f"{shlex.quote(str(HERE / SYSTEMS['helpdesk'].file))} --page plan.html", 25e6),
     "afternoon-plan": Question("planning/afternoon --json", 60e6),
 }
@@ -75,8 +94,8 @@ QUESTIONS = {
 def judge(napkin: pathlib.Path, name: str) -> bool:
     question = QUESTIONS[name]
     with tempfile.TemporaryDirectory() as folder:
-        ended = subprocess.run([napkin, "plan", *shlex.split(question.arguments), "-q", "--max-memory", "8GiB"],
-                               cwd=folder, capture_output=True, text=True, check=False)
+        command = [napkin, question.command, *shlex.split(question.arguments), "-q", "--max-memory", "8GiB"]
+        ended = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     if ended.stdout.startswith("{"):
         report = json.loads(ended.stdout)
     else:

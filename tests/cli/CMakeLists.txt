@@ -74,6 +74,9 @@ napkin_set_tier(gate Calendar.HidesNoLump)
 napkin_add_sampled_test(Plans.AnswerForLargeSystems
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Plans.AnswerForLargeSystems)
+napkin_add_sampled_test(Plans.AreNotDeceivedByShortRuns
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/deceptive.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Plans.AreNotDeceivedByShortRuns)
 add_test(NAME Keys.ThatActLateHaveADecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/late_keys.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.LoadWithTheirDefaults

@@ -30,6 +30,15 @@ TEST(LoadSearch, FindsTheLoadAndTheLoadsThatNoiseLeavesOpen) {
   }
 }
 
+TEST(LoadSearch, PassesADoubtThatAHigherLoadDispels) {
+  const auto run = [](double load) {
+    return load == 700 ? LoadTrial{.verdict = Verdict::kInconclusive, .holds = true}
+                       : system_with_noise(load);
+  };
+  const Capacity found = LoadSearch(run, {.start = 700}).find();
+  EXPECT_GE(found.lowest.value(), 950 / 1.021);
+}
+
 TEST(LoadSearch, NeedsFewTrialsWithAGoodEstimate) {
   int trials = 0;
   const auto run = [&trials](double load) {

@@ -126,9 +126,16 @@ void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign
     return;
   }
   ASSERT_NE(report.answer.first_missed(), nullptr);
-  const std::optional<Bottleneck>& found = report.answer.first_missed()->second.bottleneck;
-  ASSERT_TRUE(found);
-  EXPECT_TRUE(is_planted(system, *found));
+  const CapacityTrial& missed = report.answer.first_missed()->second;
+  if (missed.judged.has_run) {
+    ASSERT_TRUE(missed.bottleneck);
+    EXPECT_TRUE(is_planted(system, *missed.bottleneck));
+  } else {  // arithmetic has ruled that load out, and the runs below it must agree
+    EXPECT_EQ(missed.shortfall.full.value().name, system.planted.estimated);
+    const PartLimit first = report.answer.limits().at(0);
+    EXPECT_EQ(std::pair(first.component, first.resource),
+              std::pair(system.planted.component, system.planted.resource));
+  }
   EXPECT_LT(report.answer.capacity.load.value(), 1.05 * system.limit);
 }
 

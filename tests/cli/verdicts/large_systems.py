@@ -78,8 +78,8 @@ class Searches(Large):
         self.assertEqual(report["parts"][0]["name"], "db")
 
     def test_short_runs_do_not_confirm_a_load_at_which_a_leak_kills_the_servers(self):
-        """Each server dies after 100,000 requests, and is then away for 30 s."""
-        report = self.json(3, "plan --max load --effort 100000", """
+        """Each server dies after 100,000 requests, and is then away for 30 s. A low load shows that in a run."""
+        report = self.json(1, "plan --max load --effort 100000", """
 params: {load: 4k/s}
 components:
   users: {kind: clients, arrivals: {poisson: "{load}"}, calls: web.get}
@@ -88,6 +88,7 @@ run: {duration: 60s, warm_up: 2s}
 expect: [error_rate(get) < 0.1%]
 """)
         self.assertIsNone(report["load"])
+        self.assertIn("the leak of web fills its memory", report["breaks_first"])
 
     def test_a_rare_job_that_holds_a_lock_for_long_is_a_doubt(self):
         self.assertEqual(self.notices(0, """
