@@ -51,7 +51,11 @@ class Failures(Plans):
 
     @dear
     def test_pools_exceed_the_connections_of_the_survivors(self):
-        self.assertTrue(self.missed_zones("connections"))
+        """Idle connections fill the servers even without a loss, and after one the outage takes minutes."""
+        report = self.plan(1, "connections", "--survive=zone")
+        worst = max(report["cases"], key=lambda case: case["outage_seconds"])
+        self.assertGreater(worst["outage_seconds"], 100)
+        self.assertNotEqual(worst["verdict"], "met")
 
     @dear
     def test_consumers_that_have_fallen_behind_are_slower(self):
