@@ -92,6 +92,12 @@ std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& rank
     const auto is_in_group = [&](const FullLoadCase& one) {
       return ranks[one.index].group == own.group;
     };
+    const auto is_longer = [&](const FaultRank& other) {
+      return other.group == own.group && other.passes && other.outage > own.outage;
+    };
+    const auto is_as_long = [&](const FullLoadCase& one) {
+      return is_in_group(one) && !one.is_milder && ranks[one.index].outage >= own.outage;
+    };
     const auto is_busier = [&](const FaultRank& other) {
       return other.group == own.group && other.level > own.level;
     };
@@ -113,7 +119,7 @@ std::vector<FullLoadCase> cases_for_full_load(const std::vector<FaultRank>& rank
     const bool is_silent = own.is_silent || own.harmed == 0;
     if (!own.passes || (may_tip && own.harmed > 0)) {
       chosen.push_back({index});
-    } else if (std::ranges::none_of(chosen, is_in_group)) {
+    } else if (std::ranges::none_of(ranks, is_longer) && std::ranges::none_of(chosen, is_as_long)) {
       chosen.push_back({index, is_silent ? HostFault::kPowerFailure : HostFault::kCrash});
     } else if (needs_own_survivors) {
       // Both manners leave the same servers, and the milder one gets there sooner.

@@ -71,7 +71,7 @@ std::string next_limits_text(const CapacityReport& report) {
   const std::vector<PartLimit>& limits = report.limits;
   const auto* const missed = answer.first_missed();
   std::string bottleneck = limits.empty() ? "" : limits.front().name();
-  if (missed != nullptr) {
+  if (missed != nullptr && missed->second.judged.has_run) {
     if (const auto& unmet = missed->second.shortfall.unmet;
         unmet && unmet->invalid == NoticeCode::kLaterOverload) {
       return "";  // the run has not reached it, and the reason names it

@@ -119,7 +119,9 @@ expect: [p50(get) < 100ms]
 """, encoding="utf-8")
     # One server is 95% busy at 190/s, the load of 380,000 users.
     most = answer(1, "plan", "daily.yaml", "--max", "daily_users", "--survive", "web", "--reserve", "25%")
-    assert 340_000 <= most["load"] <= 380_000 and all(one["measures"] for one in most["tried"]), most
+    assert 340_000 <= most["load"] <= 380_000, most
+    # Arithmetic rules out the loads from 380k on, at which the last server would be over 95% busy.
+    assert all(bool(one["measures"]) == (one["load"] <= 380_000) for one in most["tried"]), most
     near(most["load_with_reserve"], most["load"] / 1.25, 0.005)
 
 
