@@ -28,6 +28,20 @@ double rejected_share(const OperationResult& operation) {
   return rejected / std::max(static_cast<double>(operation.tally.arrived), 1.0);
 }
 
+/// False if `before` had clearly fewer users, as the run of an overloaded fleet at a lower load
+/// has. Its times then say nothing about those at the real load.
+bool has_comparable_times(const RunResult& before, const RunResult& after) {
+  constexpr double kMore = 1.1;
+  const auto users_in = [](const RunResult& run) {
+    std::int64_t requests = 0;
+    for (const OperationResult& one : run.operations) {
+      requests += one.closed_loop || one.in_background ? 0 : one.tally.arrived;
+    }
+    return run.per_second(requests);
+  };
+  return users_in(after) <= kMore * users_in(before);
+}
+
 void compare_operation(const RunResult& before,
                        const RunResult& after,
                        const OperationResult& now,
@@ -126,6 +140,11 @@ std::vector<SideEffect> side_effects(const RunResult& before, const RunResult& a
     if (!is_within_objective && is_clearly_worse(old, now, times)) {
       effects.push_back({Kind::kWorsens, now.name, old.value, now.value, now.unit});
     }
+  }
+  if (!has_comparable_times(before, after)) {
+    std::erase_if(effects, [](const SideEffect& one) {
+      return one.kind == Kind::kSlower || one.unit == "ns";
+    });
   }
   return effects;
 }

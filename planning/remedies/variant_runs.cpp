@@ -112,7 +112,7 @@ VariantRuns::VariantRuns(const LoadRequest& scenario, const Runner& runner, cons
     return one.objective && is_goal(*one.objective) &&
            !(is_of_load && std::ranges::any_of(busy, is_its_part));
   };
-  if (!goals_.empty() && refused_overload(result) != nullptr &&
+  if (!goals_.empty() && !result.overloads.empty() &&
       std::ranges::none_of(result.causes, has_other_cause)) {
     overloads_ = overloads_with({});
   }

@@ -116,6 +116,19 @@ expect: [p99(page) < 110ms, error_rate(page) < 0.5%]
         self.assertAlmostEqual(report["busiest"]["busy"], 0.75, delta=0.01)
         self.assertEqual(report["with_room"]["settings"], ["app.replicas=5"])
 
+    def test_a_fix_is_not_blamed_for_being_slower_than_a_lower_load(self):
+        """Five workers are 82% busy, so their jobs take far longer than at the load that three can carry."""
+        text = self.napkin(0, "plan --fix --effort 300000", """
+components:
+  users: {kind: clients, arrivals: {poisson: 7/s}, calls: jobs.publish}
+  jobs: {kind: queue, consumers: [{call: worker.run, workers: 32, in_order: false, timeout: 30s}]}
+  worker: {kind: service, replicas: 3, cores: 1, on: {run: [{work: 587ms}]}}
+run: {duration: 140s, warm_up: 20s}
+expect: [lag(jobs) < 1min]
+""")
+        self.assertTrue(text.startswith("The cheapest fix is worker.replicas=5:"), text)
+        self.assertNotIn("p99(run)", text)
+
 
 if __name__ == "__main__":
     unittest.main()
