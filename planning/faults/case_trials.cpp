@@ -107,6 +107,7 @@ void test_at_full_load(Trials& trials,
   const bool may_tip = may_stay_overloaded(faults.plan(), faults.healthy());
   std::vector<FullLoadCase> due = cases_for_full_load(collected(ranked, &Survival::rank), may_tip);
   std::set<std::string> doubted;  // groups with a case that lacks its trial at the full load
+  std::set<std::string> tested;
   std::optional<std::uint64_t> last_event;
   for (Survival& one : report.cases) {  // a stopped search has confirmed none of them
     one.verdict = one.verdict == Verdict::kMissed && one.outage.is_lasting ? one.verdict
@@ -115,7 +116,9 @@ void test_at_full_load(Trials& trials,
   for (std::size_t place = 0; place < due.size(); ++place) {
     const auto [index, manner, is_milder] = due[place];
     const Survival& light = ranked[index];
-    if (trials.effort().events > last_event.value_or(std::numeric_limits<std::uint64_t>::max())) {
+    const bool is_worst = !is_milder && tested.insert(light.failure.group).second;
+    if (!is_worst &&
+        trials.effort().events > last_event.value_or(std::numeric_limits<std::uint64_t>::max())) {
       doubted.insert(light.failure.group);
       continue;
     }

@@ -28,7 +28,7 @@ using CaseJudge = std::function<Survival(FaultTrials& faults, const FailureCase&
 [[nodiscard]] Guess answer_about(const FailureCase& failure, Verdict verdict, std::string runs);
 
 /// Gives the worst of the ranked cases the full load. If they pass, so do the others of their
-/// group. After a miss the answer is certain, so further cases run only while they are cheap.
+/// group. After a miss the answer is certain, so each group has only its worst case for sure.
 void test_at_full_load(Trials& trials,
                        const FaultTrials& faults,
                        bool confirms,

@@ -119,11 +119,13 @@ expect: [p99(page) < 110ms, error_rate(page) < 0.5%]
     def test_a_fix_is_not_blamed_for_being_slower_than_a_lower_load(self):
         """Five workers are 82% busy, so their jobs take far longer than at the load that three can carry."""
         text = self.napkin(0, "plan --fix --effort 300000", """
+regions: {eu: {zones: 3}}
 components:
-  users: {kind: clients, arrivals: {poisson: 7/s}, calls: jobs.publish}
+  users: {kind: clients, arrivals: {poisson: 7/s}, calls: web.buy, timeout: 30s}
+  web: {kind: service, replicas: 4, cores: 1, on: {buy: [{work: 470ms}, {call: jobs.publish}]}}
   jobs: {kind: queue, consumers: [{call: worker.run, workers: 32, in_order: false, timeout: 30s}]}
-  worker: {kind: service, replicas: 3, cores: 1, on: {run: [{work: 587ms}]}}
-run: {duration: 140s, warm_up: 20s}
+  worker: {kind: service, replicas: 3, cores: 1, readiness: {every: 5s, timeout: 5s}, on: {run: [{work: 587ms}]}}
+run: {duration: 140s, warm_up: 20s, seed: 3}
 expect: [lag(jobs) < 1min]
 """)
         self.assertTrue(text.startswith("The cheapest fix is worker.replicas=5:"), text)
