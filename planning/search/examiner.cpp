@@ -11,6 +11,7 @@
 #include "planning/first_answers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/load_parameter.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin::planning {
 

@@ -9,6 +9,7 @@
 #include "reports/planning/check_command.h"
 #include "reports/planning/remedy_text.h"
 #include "reports/planning/search_text.h"
+#include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
