@@ -14,7 +14,6 @@
 #include "planning/faults/outage_rules.h"
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
-#include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/model/load_parameter.h"

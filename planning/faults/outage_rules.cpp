@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "planning/faults/trial_window.h"
+#include "sim/base/numbers.h"
 #include "sim/base/units.h"
 
 namespace napkin::planning {
