@@ -20,7 +20,7 @@ enum class RunPurpose : std::uint8_t {
   kConfirmation,  ///< The same, and up to ten times as long if that is cheap.
 };
 
-/// What the earlier runs of a search have shown.
+/// The requirements on the length of a run that the earlier runs of a search have found.
 struct RunNeeds {
   Duration slowest{0};  ///< of the requests in a run that was not overloaded
   Duration cycle{0};    ///< the longest period of a job or a pause that may do harm

@@ -47,7 +47,7 @@ class Trials : public Variants {
   /// was too short, a longer one follows, and later trials begin with that length.
   [[nodiscard]] SizedRun run_trial(const std::vector<std::string>& settings);
 
-  /// What the runs so far have shown about the length of further ones.
+  /// The requirements on the length of further runs.
   [[nodiscard]] const RunNeeds& needs() const { return needs_; }
 
   /// False if one more trial like the last one would be a large part of these events, and would

@@ -18,7 +18,7 @@ namespace napkin::planning {
 [[nodiscard]] std::optional<FaultTrials> trials_for_ranking(const FaultTrials& faults,
                                                             std::size_t cases);
 
-/// What a failure has done at the lower load, in the worse of its two manners.
+/// The effects of a failure at the lower load. The worse of a crash and a silent failure counts.
 struct FaultRank {
   std::string group{};  ///< as in FailureCase
   bool passes = false;
