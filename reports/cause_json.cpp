@@ -30,6 +30,7 @@ Json cause_json(const RunResult& result, const Cause& cause) {
       {"hot_key", cause.limit ? cause.limit->hot_key : ""},
       {"keys", collected(cause.keys, key)},
       {"kind", to_string(cause.kind)},
+      {"missed_cache", cause.missed_cache},
       {"objective", cause.objective ? result.expectations.at(*cause.objective).text : ""},
       {"operation", cause.victim ? cause.victim->operation : ""},
       {"others", collected(cause.others, other)},

@@ -28,6 +28,16 @@ const CauseKey* default_timeout(const Cause& cause) {
   return has_timeouts && cause.keys.front().is_default ? &cause.keys.front() : nullptr;
 }
 
+/// Empty unless the victims were slow, and the median request is not.
+std::string usual_time_text(const Cause& cause) {
+  if (!cause.usual_time || 2 * *cause.usual_time > cause.stop.time) {
+    return "";
+  }
+  return cause.usual_time->count() == 0
+             ? ", unlike for the median request"
+             : ", against " + rough_time(*cause.usual_time) + " for the median request";
+}
+
 /// A cause that is itself the timeout says so in its clause.
 std::string default_timeout_text(const Cause& cause) {
   const CauseKey* const timeout = default_timeout(cause);
@@ -252,8 +262,13 @@ std::string resource_cause_text(const RunResult& result,
                         with_prefix(two_digits(cause.slowdown)));
   }
   if (cause.use_of_others) {
-    return text + fmt::format(" The load is uneven: the other instances were {} busy.",
-                              whole_percent(*cause.use_of_others));
+    return text + fmt::format(" The load is uneven: the other instances were {}.",
+                              *cause.use_of_others > 0
+                                  ? whole_percent(*cause.use_of_others) + " busy"
+                                  : "idle");
+  }
+  if (!cause.missed_cache.empty()) {
+    text += fmt::format(" These requests had missed the cache {}.", cause.missed_cache);
   }
   text += ejections_text(result, cause);
   text += senders_text(result, cause.component, {cause.since, cause.until});
@@ -352,7 +367,14 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
                        to_string(stop.cause),
                        rough_time(alike));
   }
-  return stop_text(result, stop) +
+  if (!cause.missed_cache.empty() && stop.failure.empty()) {
+    return fmt::format("the slow requests missed the cache {}, and then spent about {} {} {}",
+                       cause.missed_cache,
+                       rough_time(stop.time),
+                       stop.cause == TimeCause::kNetwork ? "on the network to" : "at",
+                       stop.at.component);
+  }
+  return stop_text(result, stop) + usual_time_text(cause) +
          (cause.kind == CauseKind::kBreaker ? " after earlier failures" : "");
 }
 

@@ -64,6 +64,13 @@ std::string holdup_text(const RunResult& result, const VictimStop& stop) {
     return fmt::format(
         "writes waited about {} for the replicas of {}", rough_time(stop.time), stop.at.component);
   }
+  if (stop.resource == "delayed_ack") {
+    return fmt::format(
+        "{} held back the rest of a request for about {}, until its first part was acknowledged "
+        "(Nagle's algorithm)",
+        stop.at.component,
+        rough_time(stop.time));
+  }
   if (stop.resource.empty() || stop.resource == "cores" || stop.failure == "rejected") {
     return "";
   }

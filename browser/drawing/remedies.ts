@@ -52,6 +52,7 @@ interface Test {
 }
 
 const UNFINISHED = 'The search for remedies has not finished.';
+const NEXT_STEP = 'This removes the first cause. Another one remains, so ask again afterwards.';
 
 /** Writes a setting as of `--set`. */
 function applySetting(draft: Draft, setting: string): void {
@@ -145,6 +146,7 @@ export class Remedies {
     // The task of a lesson allows only certain settings.
     const cures = design.data.lesson ? [] : curesOf(board, result);
     let partial: [Aim, Offer[]] | undefined;
+    let next: Offer | undefined;
     for (const aim of aims) {
       const longer = aim.seconds ? [`run.duration=${aim.seconds}s`] : [];
       const settings = aim.objectives ? [...longer, `expect=${JSON.stringify(aim.objectives)}`, 'claims=[]'] : [];
@@ -168,9 +170,11 @@ export class Remedies {
       if (signal.aborted) return UNFINISHED;
       if (answer.offers.length > 0) return promiseOf(aim, answer.offers);
       if (tried.length > 0) partial ??= [aim, tried];
+      const step = why.next_step && this.stepOf(why.next_step);
+      if (step) next ??= step;
     }
-    answer.offers = partial?.[1] ?? [];
-    return partial ? promiseOf(...partial)
+    answer.offers = partial?.[1] ?? (next ? [next] : []);
+    return partial ? promiseOf(...partial) : next ? NEXT_STEP
       : answer.explained.find(one => one.no_remedy)?.no_remedy ?? 'No change that napkin has tried helps the users.';
   }
 
@@ -179,17 +183,35 @@ export class Remedies {
       apply: draft => settings.forEach(one => applySetting(draft, one))};
   }
 
-  /** Nothing unless a run shows that the cure helps. With `remedy`, `napkin why` has confirmed it for one objective. */
-  private async confirm(test: Test, cure: Cure, remedy?: Remedy): Promise<Offer | undefined> {
-    const {trials, aim, settings, before} = test;
+  /** The users may gain nothing from it yet, so no run could confirm it. */
+  private stepOf(step: Remedy): Offer | undefined {
+    const cure = this.cureOf(step);
+    const draft = this.draftWith(cure.apply);
+    const dollars = step.extra_dollars_per_month;
+    return draft && {label: cure.label, text: draft.text, isEnough: false,
+      facts: [...dollars === null ? [] : [costOf(dollars, 'USD')], ...cure.drawbacks]};
+  }
+
+  /** Nothing if the drawing refuses the change. */
+  private draftWith(change: (draft: Draft) => void): Draft | undefined {
     const draft = this.board.draft();
     try {
-      cure.apply(draft);
-      if (aim.seconds) applySetting(draft, `run.duration=${aim.seconds}s`);
+      change(draft);
     } catch (error) {
       if (error instanceof Refusal) return undefined;
       throw error;
     }
+    return draft;
+  }
+
+  /** Nothing unless a run shows that the cure helps. With `remedy`, `napkin why` has confirmed it for one objective. */
+  private async confirm(test: Test, cure: Cure, remedy?: Remedy): Promise<Offer | undefined> {
+    const {trials, aim, settings, before} = test;
+    const draft = this.draftWith(changed => {
+      cure.apply(changed);
+      if (aim.seconds) applySetting(changed, `run.duration=${aim.seconds}s`);
+    });
+    if (!draft) return undefined;
     const after = await trials.run(draft.text, settings);
     const gain = after ? gainOf(before, after) : '';
     // An objective of the scenario may concern something that these figures lack, such as lost writes.

@@ -63,6 +63,8 @@ export interface Explanation {
 
 export interface Why {
   explained: Explanation[];
+  /** A change that removes the first cause, if no remedy is enough. */
+  next_step?: Remedy | null;
 }
 
 /** By verdict. */

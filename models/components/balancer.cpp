@@ -195,8 +195,10 @@ void declare(Declaration<Balancer::Options>& keys) {
       .at_least(1)
       .help("operations to balance, all of one component");
   keys.include(&Options::fleet);
-  keys.included("balance").setting().to(
-      "least_connections", "", "a server that fails fast attracts requests");
+  keys.included("balance")
+      .setting()
+      .structural("by_number")
+      .to("least_connections", "", "a server that fails fast attracts requests");
   keys.law("cost", &Options::cost)
       .otherwise("20us")
       .help("CPU time per request")
@@ -222,12 +224,12 @@ void declare(Declaration<Balancer::Options>& keys) {
       .help(
           "with connect_timeout: connections stay open, so a request needs no round trip first; "
           "default: false")
-      .design();
+      .setting();
   keys.go_with({"keep_alive"}, {"connect_timeout"});
   keys.boolean("streams", &Options::streams)
       .otherwise("false")
       .help("timeout limits only the silence of an instance, and not the time in which bytes flow")
-      .design();
+      .setting();
   keys.boolean("counts_connecting", &Options::counts_connecting)
       .otherwise("true")
       .acts_with("connect_timeout")
@@ -238,7 +240,7 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.boolean("cancels", &Options::cancels)
       .otherwise("false")
       .help("end an attempt when the caller gives up; the instance continues to work on it")
-      .design();
+      .setting();
   declare_failure_handling(keys);
   declare_instance_limits(keys);
   keys.check(&check_balancer);

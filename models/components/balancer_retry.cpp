@@ -39,7 +39,7 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
       .help(
           "the instance for a retry; untried: one that this request has not failed at; other: not "
           "the last one, unless no other has room; any: a new choice")
-      .design();
+      .setting();
   keys.duration("wait", &Keys::wait)
       .otherwise("0s")
       .help(

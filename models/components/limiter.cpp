@@ -67,6 +67,7 @@ void declare_allowance(Declaration<RateLimiter::Options>& keys) {
       .help("requests that may pass in each interval; a timeline or a controller may change it")
       .setting()
       .more("failures", "more load passes")
+      .weakens()
       .less("", "more requests are rejected")
       .weakens()
       .lumps(Lumping::kSteady);
@@ -87,7 +88,7 @@ void declare_allowance(Declaration<RateLimiter::Options>& keys) {
   keys.choice<bool>("refill", &Options::in_batches, {{"steady", false}, {"batches", true}})
       .otherwise("steady")
       .help("with token_bucket: add tokens one by one, or all at the end of each interval")
-      .design();
+      .setting();
 }
 
 }  // namespace

@@ -47,14 +47,16 @@ void declare(Declaration<ServerKeys>& keys) {
   keys.key("shard_by", &ServerKeys::shard_by, policies::shard_by_value())
       .otherwise("ring")
       .help("algorithm that chooses the shard of a key")
-      .design();
+      .setting()
+      .structural("directory range redis_slots");
   keys.include(&ServerKeys::replication);
   keys.boolean("persist", &ServerKeys::persist)
       .otherwise("true")
       .help(
           "after a crash, a server has its data again, unless its disk is lost; promise of true: "
           "the results of a key fit one call after another, and no id is returned twice")
-      .design();
+      .setting()
+      .ranked("false true", "a crash loses the data of a server");
   keys.include(&ServerKeys::disk);
   keys.law("work", &ServerKeys::work)
       .otherwise("10us")

@@ -13,6 +13,9 @@ namespace {
 /// The weight of a written value on the path of the victims.
 constexpr double kChosenAndNear = 2;
 
+/// See Patience.
+constexpr double kForWrittenKeys = 1.5;
+
 bool turns(const Remedy& remedy, std::size_t goal) {
   return find_in(remedy.turned, goal) != nullptr;
 }
@@ -36,25 +39,44 @@ Experiments::Goals Adviser::open_goals() const {
 }
 
 /// A remedy that gives something up is an answer too, but a better one is worth twice the wait.
-bool Adviser::has_time() const {
-  const bool has_any = std::ranges::all_of(missed_, [this](std::size_t goal) {
+bool Adviser::has_time(double times) const {
+  const std::uint64_t events = experiments_.bench().events();
+  return has_remedy_for_each() ? static_cast<double>(events + experiments_.events_of_experiment()) <
+                                     (open_goals().empty() ? times : 2) *
+                                         static_cast<double>(patience_.events_for_better)
+                               : events < patience_.events;
+}
+
+bool Adviser::has_remedy_for(const Candidate& candidate) const {
+  return std::ranges::any_of(advice_.remedies, [&](const Remedy& one) {
+    return one.changes.size() == 1 && one.changes.front().candidate.key == candidate.key &&
+           one.turned == missed_ && !one.gives_up();
+  });
+}
+
+bool Adviser::has_remedy_for_each() const {
+  return std::ranges::all_of(missed_, [this](std::size_t goal) {
     return std::ranges::any_of(advice_.remedies,
                                [goal](const Remedy& one) { return turns(one, goal); });
   });
-  return experiments_.bench().events() < (open_goals().empty() ? patience_.events_for_better
-                                          : has_any            ? 2 * patience_.events_for_better
-                                                               : patience_.events);
+}
+
+bool Adviser::has_remedy_for_all() const {
+  return std::ranges::any_of(advice_.remedies, [this](const Remedy& one) {
+    return one.turned == missed_ && !one.gives_up();
+  });
 }
 
 bool Adviser::is_worth_a_run(const Candidate& candidate) const {
-  const auto has_it = [&](const Remedy& one) {
-    return one.changes.size() == 1 && one.changes.front().candidate.key == candidate.key &&
-           one.turned == missed_ && !one.gives_up();
-  };
+  if (has_remedy_for(candidate)) {
+    return false;
+  }
+  if (candidate.is_owed_a_run()) {
+    return has_time(kForWrittenKeys);
+  }
   const bool has_time_for_unlikely = experiments_.bench().events() < patience_.events / 4;
   return has_time() &&
-         ((!open_goals().empty() && has_time_for_unlikely) || candidate.weight >= kLikelyWeight) &&
-         std::ranges::none_of(advice_.remedies, has_it);
+         ((!open_goals().empty() && has_time_for_unlikely) || candidate.weight >= kLikelyWeight);
 }
 
 bool Adviser::keep(std::optional<Remedy> remedy) {
@@ -73,6 +95,9 @@ bool Adviser::keep(std::optional<Remedy> remedy) {
   if (advice_.remedies.front().settings() != best && !advice_.remedies.front().gives_up()) {
     bench.announce(advice_.remedies.front());
   }
+  if (has_remedy_for_all()) {
+    experiments_.hurry();
+  }
   return true;
 }
 
@@ -81,17 +106,37 @@ void Adviser::propose(Remedy proposal) {
 }
 
 void Adviser::try_each(const std::vector<Candidate>& suspects,
-                       double from_weight,
-                       double below_weight) {
+                       const std::function<bool(const Candidate&)>& is_due) {
   for (const Candidate& one : suspects) {
-    if (one.key_class == KeyClass::kGiven || one.weight < from_weight ||
-        one.weight >= below_weight) {
+    if (one.key_class == KeyClass::kGiven || !is_due(one) || tried_.contains(&one) ||
+        !is_worth_a_run(one)) {
       continue;
     }
-    const bool is_wanted = is_worth_a_run(one);
-    ++(is_wanted ? advice_.tried : advice_.untried);
-    if (is_wanted && !keep(experiments_.try_alone(one))) {
+    tried_.insert(&one);
+    ++advice_.tried;
+    if (!keep(experiments_.try_alone(one))) {
       add_once(advice_.not_enough, one.path);
+    }
+  }
+}
+
+/// With `goes_on`, it begins with a remedy that is known for some objectives, if there is one.
+void Adviser::follow_causes(bool goes_on) {
+  if (!has_remedy_for_all() && (!goes_on || !advice_.remedies.empty())) {
+    keep(experiments_.follow_causes(
+        goes_on ? Remedy{.changes = advice_.remedies.front().changes} : Remedy(),
+        [this] { return has_time(kForWrittenKeys); }));
+  }
+}
+
+/// A setting may act only beyond a threshold, as a timeout does.
+void Adviser::try_far_values(const std::vector<Candidate>& suspects) {
+  for (const Candidate& one : suspects) {
+    const bool is_likely =
+        one.weight >= kChosenAndNear || (one.is_owed_a_run() && !open_goals().empty());
+    if (one.key_class == KeyClass::kSetting && is_likely && experiments_.has_failed(one) &&
+        is_worth_a_run(one)) {
+      keep(experiments_.try_alone(one, true));
     }
   }
 }
@@ -133,31 +178,58 @@ void Adviser::try_decision(const std::vector<Candidate>& suspects) {
 }
 
 void Adviser::search(const std::vector<Candidate>& suspects) {
+  const auto from = [](double weight) {
+    return [weight](const Candidate& one) { return one.weight >= weight; };
+  };
+  tried_.clear();
   const Candidate* const link = find_in(suspects, true, &Candidate::is_in_chain);
-  const double of_chain = link == nullptr ? HUGE_VAL : std::max(link->weight, kChosenAndNear);
-  try_each(suspects, of_chain, HUGE_VAL);
+  try_each(suspects, from(link == nullptr ? HUGE_VAL : std::max(link->weight, kChosenAndNear)));
   try_chain(suspects);
-  try_each(suspects, kChosenAndNear, of_chain);
+  follow_causes(true);
+  try_each(suspects, from(kOfTheBottleneck));
+  follow_causes(false);
+  try_each(suspects, from(kChosenAndNear));
   try_decision(suspects);
-  // A setting may act only beyond a threshold, as a timeout does.
-  for (const Candidate& one : suspects) {
-    if (one.key_class == KeyClass::kSetting && one.weight >= kChosenAndNear &&
-        find_in(advice_.not_enough, one.path) != nullptr && is_worth_a_run(one)) {
-      keep(experiments_.try_alone(one, true));
-    }
-  }
-  try_each(suspects, kLikelyWeight, kChosenAndNear);
+  try_each(suspects, &Candidate::is_owed_a_run);
+  try_far_values(suspects);
+  try_each(suspects, from(kLikelyWeight));
   try_siblings(suspects);
   // With costly runs, the unlikely keys would use up the time for a combination.
   const bool combines_first = experiments_.bench().events() > Patience().events_for_better / 2;
   for (const bool combines : {combines_first, !combines_first}) {
     if (!combines) {
-      try_each(suspects, kPossibleWeight, kLikelyWeight);
+      try_each(suspects, from(kPossibleWeight));
     } else if (!open_goals().empty() && has_time()) {
       keep(experiments_.combine(open_goals()));
     }
   }
-  try_each(suspects, kLeastWeight, kPossibleWeight);
+  try_each(suspects, from(kLeastWeight));
+  sum_up(suspects);
+  if (advice_.remedies.empty()) {
+    experiments_.hurry();
+    try_each(suspects,
+             [this](const Candidate& one) { return one.is_on_path && advice_.remedies.empty(); });
+  }
+  if (std::ranges::any_of(advice_.remedies,
+                          [this](const Remedy& one) { return one.turned == missed_; })) {
+    advice_.next_step.reset();
+  }
+}
+
+/// Records what the search knows besides its remedies.
+void Adviser::sum_up(const std::vector<Candidate>& suspects) {
+  for (const Candidate& one : suspects) {
+    const bool is_due =
+        one.key_class != KeyClass::kGiven && (one.weight >= kLeastWeight || one.is_owed_a_run());
+    advice_.untried += is_due && !tried_.contains(&one) && !has_remedy_for(one) ? 1 : 0;
+    const auto is_refuted = [&](const Candidate& other) {
+      return other.key != one.key || experiments_.has_failed(other);
+    };
+    if (is_due && one.author == Candidate::Author::kUser &&
+        std::ranges::all_of(suspects, is_refuted)) {
+      add_once(advice_.written_in_vain, one.path);
+    }
+  }
   for (const std::size_t goal : open_goals()) {
     if (experiments_.has_unconfirmed(goal)) {
       advice_.unconfirmed.push_back(goal);
@@ -165,6 +237,12 @@ void Adviser::search(const std::vector<Candidate>& suspects) {
     if (std::optional<Candidate> help = experiments_.best_help(goal)) {
       advice_.helps.emplace(goal, std::move(*help));
     }
+  }
+  if (!open_goals().empty()) {
+    advice_.next_step = experiments_.first_step();
+  }
+  if (advice_.next_step) {
+    advice_.next_step->extra_cost = experiments_.bench().price(*advice_.next_step);
   }
 }
 
@@ -184,10 +262,13 @@ std::vector<Remedy> Adviser::find_givens(const std::vector<Candidate>& suspects)
   constexpr std::ptrdiff_t kNamed = 3;  // for each objective
   constexpr std::uint64_t kEventsBesideRemedy = 3'000'000;
   const std::uint64_t events = experiments_.bench().events();
-  const std::uint64_t last = advice_.remedies.empty()
-                                 ? events + patience_.events_for_better
-                                 : std::min(events + 2 * kEventsBesideRemedy,
-                                            patience_.events_for_better + kEventsBesideRemedy);
+  const auto last =
+      !has_remedy_for_each()
+          ? events + patience_.events_for_better
+          : std::min(events + 2 * kEventsBesideRemedy,
+                     static_cast<std::uint64_t>(kForWrittenKeys *
+                                                static_cast<double>(patience_.events_for_better)) +
+                         kEventsBesideRemedy);
   std::vector<Remedy> givens;
   const auto has_enough = [&givens](std::size_t goal) {
     return std::ranges::count_if(givens, [goal](const Remedy& one) { return turns(one, goal); }) >=
@@ -197,7 +278,9 @@ std::vector<Remedy> Adviser::find_givens(const std::vector<Candidate>& suspects)
     std::size_t tried = 0;
     for (const Candidate& one : suspects) {
       if (one.key_class != KeyClass::kGiven || one.weight < kPossibleWeight || tried++ >= kTried ||
-          experiments_.bench().events() > last ||
+          experiments_.bench().events() +
+                  (!has_remedy_for_each() ? 0 : experiments_.events_of_experiment()) >
+              last ||
           (goes_far ? !givens.empty() : std::ranges::all_of(missed_, has_enough))) {
         continue;
       }

@@ -3,30 +3,28 @@
 // The search for remedies. `why`, `plan --fix`, the judge and the page differ only in their Bench
 // and their patience.
 
+#include <functional>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "planning/remedies/experiments.h"
+#include "planning/remedies/lost_parts.h"
 
 namespace napkin::planning {
-
-/// A component of which a fault of the timeline leaves no copy.
-struct LostPart {
-  std::string component{};
-  bool is_lone = false;         ///< it has one copy; else the fault kills all that it has
-  bool is_named_whole = false;  ///< the fault would also kill further replicas
-  Candidate replica{};
-  std::shared_ptr<const RunResult> with_replica{};  ///< null if that had no run
-};
-
-[[nodiscard]] std::vector<LostPart> lost_parts(const ScenarioPlan& plan, const RunResult& result);
 
 struct Advice {
   std::vector<Remedy> remedies{};            ///< see add_ranked
   std::vector<std::size_t> unconfirmed{};    ///< objectives that a change turned only with one seed
   std::map<std::size_t, Candidate> helps{};  ///< by objective: the best change that is not enough
   std::vector<std::string> not_enough{};     ///< the paths that were tried in vain
+  std::vector<std::string>
+      written_in_vain{};  ///< likewise, with each change of a key that the user wrote
+  /// Without a remedy for all objectives: a change that removes the first cause, and shows the
+  /// next.
+  std::optional<Remedy> next_step{};
   std::vector<LostPart> lost{};
   std::size_t tried = 0;
   std::size_t untried = 0;            ///< for lack of time
@@ -36,7 +34,8 @@ struct Advice {
 /// When the search begins no further experiment.
 struct Patience {
   std::uint64_t events = 100'000'000;
-  std::uint64_t events_for_better = 15'000'000;  ///< once each objective has a remedy
+  /// Once each objective has a remedy. The keys that the user wrote get half as many again.
+  std::uint64_t events_for_better = 15'000'000;
 };
 
 class Adviser {
@@ -48,7 +47,8 @@ class Adviser {
   /// Tests values that arithmetic or another search has found.
   void propose(Remedy proposal);
 
-  /// Tries the likeliest candidates first, and combines some if none is enough.
+  /// Tries the likeliest candidates first, then each that the user wrote. If none is enough, it
+  /// combines some, and at last tries the defaults.
   void search(const std::vector<Candidate>& suspects);
 
   /// Shows what a replica of each single point of failure would gain.
@@ -60,11 +60,20 @@ class Adviser {
   /// The objectives without a remedy that gives nothing up.
   [[nodiscard]] Experiments::Goals open_goals() const;
 
-  [[nodiscard]] bool has_time() const;
+  /// False if a further experiment would exceed the patience, or `times` the patience for a better
+  /// remedy.
+  [[nodiscard]] bool has_time(double times = 1) const;
 
  private:
   [[nodiscard]] bool is_worth_a_run(const Candidate& candidate) const;
-  void try_each(const std::vector<Candidate>& suspects, double from_weight, double below_weight);
+  [[nodiscard]] bool has_remedy_for(const Candidate& candidate) const;
+  [[nodiscard]] bool has_remedy_for_each() const;  // objective
+  [[nodiscard]] bool has_remedy_for_all() const;   // at once, and without harm
+  void try_each(const std::vector<Candidate>& suspects,
+                const std::function<bool(const Candidate&)>& is_due);
+  void follow_causes(bool goes_on);
+  void try_far_values(const std::vector<Candidate>& suspects);
+  void sum_up(const std::vector<Candidate>& suspects);
   void try_chain(const std::vector<Candidate>& suspects);
   void try_decision(const std::vector<Candidate>& suspects);
   void try_siblings(const std::vector<Candidate>& suspects);
@@ -74,6 +83,7 @@ class Adviser {
   Experiments::Goals missed_;
   Patience patience_;
   Advice& advice_;
+  std::set<const Candidate*> tried_;  // of the present search
 };
 
 }  // namespace napkin::planning

@@ -199,15 +199,16 @@ void add_redundancy(const SystemModel& model,
                     const Shortfall& shortfall,
                     std::vector<Candidate>& candidates) {
   for (const ComponentModel& component : model.components()) {
+    const Fact<std::int64_t> own = copies_of(component);
     const bool is_named = find_in(shortfall.confined_to, component.name()) != nullptr;
-    const bool is_lone = shortfall.confined_to.empty() && component.copies.value == 1 &&
+    const bool is_lone = shortfall.confined_to.empty() && own.value == 1 &&
                          (shortfall.availability || shortfall.stays_out);
     if ((is_named || is_lone) && !shortfall.overload && is_in_system(*component.part)) {
-      const auto copies = static_cast<double>(component.copies.value);
+      const auto copies = static_cast<double>(own.value);
       const Control* const scaler = autoscaler_of(model.plan(), component.name());
-      const std::string key = scaler != nullptr && is_overridden(model, component.copies.key)
+      const std::string key = scaler != nullptr && is_overridden(model, own.key)
                                   ? model.find(scaler->name)->key + ".from"
-                                  : component.copies.key;
+                                  : own.key;
       Candidate& candidate = candidates.emplace_back(more_hardware(key, copies, 1, copies + 2));
       candidate.relieves = "the loss of an instance";
       candidate.is_of_cause = true;
@@ -221,6 +222,15 @@ std::vector<std::string> Candidate::settings(const std::string& value) const {
   const std::string setting = KeyChange{path, value}.text();
   const auto others = companions.find(setting);
   return others == companions.end() ? std::vector{setting} : joined({setting}, others->second);
+}
+
+Fact<std::int64_t> copies_of(const ComponentModel& component) {
+  // The keys of a cache need no copies, because its store has them.
+  const bool counts_instances =
+      component.profile().caches.empty() ? component.copies.key.empty() : component.instances == 1;
+  return counts_instances && !component.is_database && component.sizes.size() == 1
+             ? Fact<std::int64_t>{component.instances, component.sizes.front().key}
+             : component.copies;
 }
 
 Candidate hardware_for(const SystemModel& model, const std::string& setting) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
@@ -14,6 +15,9 @@ namespace napkin::planning {
 
 /// A change of one key that may help a system to meet its objectives.
 struct Candidate {
+  /// Who has chosen the present value. A change of an earlier one is the likelier advice.
+  enum class Author : std::uint8_t { kUser, kProduct, kDefault, kNobody };
+
   std::string path;                 ///< as for `--set`
   std::vector<std::string> values;  ///< the mildest first
   std::string relieves;             ///< "web.cores", "retries", "timeouts"
@@ -28,7 +32,7 @@ struct Candidate {
   double weight = 0;                   ///< how much the facts of the run speak for it
   KeyClass key_class = KeyClass::kCapacity;
   std::string key{};      ///< differs from `path` if that is a parameter
-  std::string present{};  ///< the value; empty for a protection that is absent
+  std::string present{};  ///< the value; empty if the key is absent
   std::string word{};     ///< the product's own name for the key
   std::string risk{};
   std::string slows_copy_of{};  ///< a store; empty for any other change
@@ -36,10 +40,20 @@ struct Candidate {
   std::string advised{};        ///< the value that the cause of the run proposes; may be empty
   bool is_in_chain = false;  ///< one of the timeouts or retries on a path, which act only together
   bool is_of_decision = false;  ///< one of the keys behind what has held or refused the victims
+  Author author = Author::kDefault;
+  bool is_on_path = false;  ///< of the victims
+  bool grows = false;       ///< its values are multiples of the present one
+
+  /// True if the user wrote it on the victims' path, so that no weight may refuse it.
+  [[nodiscard]] bool is_owed_a_run() const { return author == Author::kUser && is_on_path; }
 
   /// The change to `value`, with its companions.
   [[nodiscard]] std::vector<std::string> settings(const std::string& value) const;
 };
+
+/// The instances that can stand in for each other, and their key, which may be empty. A balancer or
+/// a push server has no data, so each one counts.
+[[nodiscard]] Fact<std::int64_t> copies_of(const ComponentModel& component);
 
 /// The candidate whose largest value is that of a setting such as "web.replicas=9".
 [[nodiscard]] Candidate hardware_for(const SystemModel& model, const std::string& setting);

@@ -5,6 +5,9 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "planning/judgement.h"
 #include "planning/remedies/variant_runs.h"
 #include "planning/settled_start.h"
@@ -117,6 +120,7 @@ void try_settled_start(LoadRequest scenario,
     return;
   }
   if (const std::vector<std::string> settings = settled_settings(plan); !settings.empty()) {
+    LoadRequest calm = scenario;
     scenario.settings = joined(std::move(scenario.settings), settings);
     try {
       const CompiledScenario variant = runner.load(scenario);
@@ -131,13 +135,54 @@ void try_settled_start(LoadRequest scenario,
       }
       report.events_of_facts += settled.events;
       report.stop_reason = settled.incomplete_reason;
-      result.notices.merge(cold_start_notices(result, settled, settings));
+      Notices notices = cold_start_notices(result, settled, settings);
+      // The start is not to blame for an objective that holds from the same start without the
+      // timeline.
+      if (!notices.all.empty() && std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
+        calm.settings.emplace_back("timeline=[]");
+        const RunResult same_start =
+            runner.run(runner.load(calm), kStudyOfCheck.with_effort(0), {});
+        report.events_of_facts += same_start.events;
+        std::erase_if(notices.all, [&same_start](const Notice& one) {
+          const auto* const objective =
+              find_in(same_start.expectations, one.subject, &ExpectationResult::text);
+          return objective != nullptr && objective->verdict == Verdict::kMet;
+        });
+      }
+      result.notices.merge(notices);
     } catch (const ScenarioError&) {
       return;  // another key needs the written size of a fleet
     } catch (const ScriptError& error) {
       report.weaknesses.notices.add(notice_of_script(name_of_trial(settings), error));
     }
   }
+}
+
+/// The objectives for a scenario that has none, and that ends in an overload or an outage: its
+/// users get answers again.
+std::vector<std::string> assumed_objectives(const RunResult& result) {
+  const bool lasts = find_in(result.overloads, false, &Overload::is_expected) != nullptr ||
+                     std::ranges::any_of(result.episodes, [](const Episode& one) {
+                       return one.state == EpisodeState::kLasting && one.failed > one.slow;
+                     });
+  std::vector<std::string> objectives;
+  const std::string window =
+      result.timeline.empty() ? ""
+                              : ", after " + format_quantity(result.duration - result.duration / 5);
+  for (const OperationResult& operation : result.operations) {
+    if (lasts && result.complete && result.expectations.empty() && !operation.in_background &&
+        operation.tally.arrived > 0) {
+      objectives.push_back(fmt::format("error_rate({}{}) < 1%", operation.name, window));
+    }
+  }
+  return objectives;
+}
+
+/// The search has tried the advice of a cause itself, so a further run is worth only a short wait.
+bool is_worth_a_run(const CauseTrial& trial, const WhyReport& report) {
+  constexpr std::uint64_t kCheapEvents = 500'000;
+  return trial.without || report.weaknesses.tried + report.weaknesses.remedies.size() == 0 ||
+         report.result.events <= kCheapEvents * report.result.replications;
 }
 
 /// Adds the remedies and the causes for the result of the report. `plan` is that of `scenario`.
@@ -166,7 +211,7 @@ void explain(const LoadRequest& scenario,
       const auto [run, is_new] =
           runs.try_emplace({trial.without ? trial.without->entry : 0, trial.setting});
       std::optional<RunResult>& other = run->second;
-      if (is_new && report.stop_reason.empty() && runner.go_on()) {
+      if (is_new && report.stop_reason.empty() && is_worth_a_run(trial, report) && runner.go_on()) {
         try {
           other = runner.run(runner.load(request_for(scenario, trial)),
                              kStudyOfCheck.with_effort(kVariantEffort),
@@ -204,17 +249,24 @@ void explain(const LoadRequest& scenario,
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   const CompiledScenario written = runner.load(scenario);
   WhyReport report{.result = runner.run(written, kStudyOfCheck, {})};
-  if (std::vector<std::string> settings = report.result.later_run.settings_of_miss;
-      !settings.empty()) {
-    LoadRequest longer = scenario;
-    longer.settings = joined(std::move(longer.settings), settings);
-    const CompiledScenario variant = runner.load(longer);
-    RunResult later = runner.run(variant, kStudyOfCheck.with_effort(kVariantEffort), {});
-    report.events_of_facts += later.events;
-    if (later.complete && !objectives_to_mend(later).empty()) {
-      report.written = std::exchange(report.result, std::move(later));
-      report.longer = std::move(settings);
-      explain(longer, variant.plan, runner, report);
+  const std::vector<std::string> longer = report.result.later_run.settings_of_miss;
+  const std::vector<std::string> assumed =
+      written.plan.claims.empty() ? assumed_objectives(report.result) : std::vector<std::string>();
+  if (!longer.empty() || !assumed.empty()) {
+    LoadRequest other = scenario;
+    other.settings =
+        joined(std::move(other.settings),
+               assumed.empty()
+                   ? longer
+                   : std::vector{fmt::format("expect=[\"{}\"]", fmt::join(assumed, "\", \""))});
+    const CompiledScenario variant = runner.load(other);
+    RunResult shown = runner.run(variant, kStudyOfCheck.with_effort(kVariantEffort), {});
+    report.events_of_facts += shown.events;
+    if (shown.complete && !objectives_to_mend(shown).empty()) {
+      report.written = std::exchange(report.result, std::move(shown));
+      report.longer = longer;
+      report.assumed = assumed;
+      explain(other, variant.plan, runner, report);
       return report;
     }
   }

@@ -31,10 +31,11 @@ struct WhyReport {
   Weaknesses weaknesses{};
   std::string stop_reason{};          ///< empty if all runs were complete
   std::uint64_t events_of_facts = 0;  ///< of the runs that test the causes
-  /// Set if the scenario misses only after its written end. `result` is then that of a run with the
-  /// settings `longer`, which shows the miss.
+  /// Set if `result` is that of a variant: one with the settings `longer`, which shows a miss after
+  /// the written end, or one with the objectives `assumed`, if a failing scenario has none.
   std::optional<RunResult> written{};
   std::vector<std::string> longer{};
+  std::vector<std::string> assumed{};
 
   /// The result that gives the verdict.
   [[nodiscard]] const RunResult& asked() const { return written ? *written : result; }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <utility>
 
 #include "sim/base/assert.h"
@@ -13,19 +12,6 @@
 namespace napkin::planning {
 
 namespace {
-
-/// A moderate value uses at most this share of each limit, if a generous one does. Other seeds and
-/// a little more load should not undo it.
-constexpr double kUseWithMargin = 0.8;
-
-/// A change helps if it leaves at most this share of the harm. Chance explains smaller gains.
-constexpr double kHarmAfterHelp = 0.9;
-
-/// More changes at once explain nothing.
-constexpr std::size_t kCombinedMax = 4;
-
-/// In each round of a combination, so many of the likeliest changes get a run.
-constexpr std::size_t kTriesInRound = 6;
 
 /// True if an objective that demands an exact value is missed on opposite sides.
 bool overshoots(const Observation& before, const Observation& after, std::size_t goal) {
@@ -38,10 +24,19 @@ bool overshoots(const Observation& before, const Observation& after, std::size_t
   return distance(before) * distance(after) < 0;
 }
 
-/// The use of the bottleneck, if that is the resource which the candidate relieves; else 0.
-double level_at(const RunResult& run, const Candidate& candidate) {
-  const auto& limit = run.bottleneck;
-  return limit && limit->component + "." + limit->resource == candidate.relieves ? limit->level : 0;
+bool is_time(const Candidate& candidate) {
+  return static_cast<bool>(parse_quantity(candidate.values.back(), QuantityKind::kDuration));
+}
+
+/// Losing data may be the price of a setting that the user has chosen. No other change may do it.
+bool loses_data_unasked(const Remedy& remedy) {
+  const auto is_loss = [](const SideEffect& one) { return one.subject.starts_with("lost("); };
+  const auto is_unasked = [](const Remedy::Change& one) {
+    return one.candidate.key_class == KeyClass::kSetting &&
+           one.candidate.author != Candidate::Author::kUser;
+  };
+  return std::ranges::any_of(remedy.effects, is_loss) &&
+         std::ranges::any_of(remedy.changes, is_unasked);
 }
 
 /// True if a cut-over has held up the writes, and the variant's run ends before that cut-over.
@@ -86,6 +81,26 @@ Experiments::Experiments(Bench bench, Observation base, Goals missed)
   NAPKIN_ASSERT(base_.run != nullptr && !missed_.empty() && missed_.back() < base_.excess.size());
 }
 
+/// The use of the bottleneck, if that is the resource which the candidate relieves; else 0.
+double Experiments::level_at(const RunResult& run, const Candidate& candidate) {
+  const auto& limit = run.bottleneck;
+  return limit && limit->component + "." + limit->resource == candidate.relieves ? limit->level : 0;
+}
+
+bool Experiments::removes_cause(const Observation& before, const Observation& after) {
+  return !before.causes.empty() && !after.excess.empty() &&
+         find_in(after.causes, before.causes.front()) == nullptr;
+}
+
+bool Experiments::has_failed(const Candidate& candidate) const {
+  return failed_.contains(candidate.settings(candidate.values.front()));
+}
+
+/// It has a large step, and at least one more for its bisection.
+std::uint64_t Experiments::events_of_experiment() const {
+  return 2 * events_of_screens_ / std::max<std::uint64_t>(costly_screens_, 1) + events_of_confirm_;
+}
+
 bool Experiments::has_unconfirmed(std::size_t goal) const {
   return find_in(unconfirmed_, goal) != nullptr;
 }
@@ -107,12 +122,19 @@ std::optional<Candidate> Experiments::best_help(std::size_t goal) {
 
 const Observation& Experiments::screen(const Remedy& remedy) {
   const std::vector<std::string> settings = remedy.settings();
-  auto known = seen_.find(settings);
-  if (known == seen_.end()) {
-    known = seen_.emplace(settings, bench_.screen(settings)).first;
-    variants_ += known->second.run ? 1 : 0;
+  const auto known = seen_.find(settings);
+  const bool is_new = known == seen_.end();
+  if (!is_new &&
+      (!bench_.learns || known->second.excess.empty() || turned_in(known->second).empty())) {
+    return known->second;
   }
-  return known->second;
+  const std::uint64_t before = bench_.events();
+  const Observation& seen = seen_[settings] =
+      (is_hurried_ && bench_.glance ? bench_.glance : bench_.screen)(settings);
+  variants_ += is_new && seen.run ? 1 : 0;
+  events_of_screens_ += bench_.events() - before;
+  costly_screens_ += bench_.events() > before ? 1 : 0;
+  return seen;
 }
 
 /// None if it breaks an objective that held.
@@ -178,20 +200,30 @@ std::optional<Remedy> Experiments::try_alone(const Candidate& candidate, bool go
   const bool helps = std::ranges::any_of(missed_, [&](std::size_t goal) {
     return large.excess[goal] < kHarmAfterHelp * base_.excess[goal];
   });
+  // A limit that the run has never reached stays idle when it grows further.
+  if (goes_far && candidate.grows && large.run != base_.run && !large.run->fingerprint.empty() &&
+      large.run->fingerprint == base_.run->fingerprint) {
+    return std::nullopt;
+  }
   // The step may have been too small, or so large that it did another harm.
   std::vector<std::string> others;
-  if (helps || candidate.is_of_cause || goes_far) {
+  const bool is_at_next_cause = candidate.key_class == KeyClass::kCapacity &&
+                                !large.causes.empty() && removes_cause(base_, large);
+  if ((helps || candidate.is_of_cause || candidate.is_of_decision || goes_far) &&
+      !is_at_next_cause) {
     others = {candidate.further.empty() ? remedy.changes[0].value
                                         : candidate.further[candidate.further.size() / 2]};
   }
   if (helps && candidate.key_class != KeyClass::kCapacity) {
     others.push_back(candidate.values[candidate.values.size() / 3]);
+  }
+  if ((helps || (goes_far && is_time(candidate))) && candidate.key_class != KeyClass::kCapacity) {
     others.push_back(candidate.further.empty() ? others.back() : candidate.further.back());
   }
   for (const std::string& value : others) {
     remedy.changes[0].value = has_gone_far_enough(screen(remedy)) ? remedy.changes[0].value : value;
   }
-  if (has_gone_far_enough(screen(remedy))) {
+  if (has_gone_far_enough(screen(remedy)) && !is_at_next_cause) {
     // The right value may lie between two objectives, or between two misses of one.
     const bool is_far = find_in(candidate.further, remedy.changes[0].value) != nullptr;
     for (const std::string& value : is_far ? candidate.further : candidate.values) {
@@ -199,6 +231,14 @@ std::optional<Remedy> Experiments::try_alone(const Candidate& candidate, bool go
     }
   }
   remedy.turned = turned_in(screen(remedy));
+  if (remedy.turned.empty()) {
+    failed_.insert(candidate.settings(candidate.values.front()));
+  } else {
+    failed_.erase(candidate.settings(candidate.values.front()));
+  }
+  if (is_hurried_ && remedy.turned != missed_ && candidate.key_class != KeyClass::kGiven) {
+    return std::nullopt;  // a part of a remedy is no longer of interest
+  }
   if (helps && !goes_far && candidate.key_class != KeyClass::kGiven) {
     helpers_.push_back(candidate);
   }
@@ -255,38 +295,51 @@ void Experiments::moderate(Remedy& remedy, std::size_t index) {
 }
 
 std::optional<Remedy> Experiments::confirm(Remedy proposal) {
+  const auto once = [this](const std::vector<std::string>& settings) {
+    if (!confirmed_.contains(settings)) {
+      const std::uint64_t before = bench_.events();
+      confirmed_.emplace(settings, bench_.confirm(settings));
+      const std::uint64_t spent = bench_.events() - before;
+      events_of_confirm_ = events_of_confirm_ == 0 ? spent : std::min(events_of_confirm_, spent);
+    }
+    return confirmed_.at(settings);
+  };
+  return confirm_by(once, std::move(proposal));
+}
+
+/// A confirmation has less effort than `napkin check`, and must not refuse what that would pass.
+std::optional<Remedy> Experiments::confirm_by_check(const std::vector<Remedy>& proposals) {
+  for (const Remedy& proposal : proposals) {
+    const auto known = confirmed_.find(proposal.settings());
+    if (!bench_.check || is_hurried_ || known == confirmed_.end() || !known->second.is_undecided) {
+      continue;
+    }
+    known->second.is_undecided = false;  // one check is enough
+    if (std::optional<Remedy> remedy = confirm_by(bench_.check, proposal);
+        remedy && remedy->turned == proposal.turned) {
+      known->second = remedy->confirmed;
+      return remedy;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Remedy> Experiments::confirm_by(const Bench::Test& test, Remedy proposal) {
   proposal.turned = turned_in(screen(proposal));
   if (proposal.turned.empty()) {
     return std::nullopt;
   }
-  const std::vector<std::string> settings = proposal.settings();
-  if (!confirmed_.contains(settings)) {
-    confirmed_.emplace(settings, bench_.confirm(settings));
-  }
-  proposal.confirmed = confirmed_.at(settings);
+  proposal.confirmed = test(proposal.settings());
   const Goals certain = turned_in(proposal.confirmed);
   std::erase_if(proposal.turned,
                 [&](std::size_t goal) { return find_in(certain, goal) == nullptr; });
   proposal.effects = side_effects(*base_.run, *screen(proposal).run);
+  if (loses_data_unasked(proposal)) {
+    return std::nullopt;
+  }
   proposal.variants = variants_;
   proposal.events = bench_.events();
   return proposal.turned.empty() ? std::nullopt : std::optional(std::move(proposal));
-}
-
-std::optional<Remedy> Experiments::try_together(const std::vector<Candidate>& candidates) {
-  // A key can be a candidate for several reasons, and takes one value.
-  Remedy remedy;
-  std::set<std::string> paths;
-  for (const Candidate& candidate : candidates) {
-    if (paths.insert(candidate.path).second) {
-      remedy.changes.push_back({candidate, candidate.values.back()});
-    }
-  }
-  if (remedy.changes.size() < 2) {
-    return std::nullopt;
-  }
-  remedy.turned = turned_in(screen(remedy));
-  return remedy.turned.empty() ? std::nullopt : finish(remedy);
 }
 
 /// The seed of the search may have been lucky. The next value of a free setting often mends that.
@@ -337,99 +390,22 @@ std::optional<Remedy> Experiments::finish(const Remedy& generous) {
       }
     }
   }
+  const bool is_given = generous.changes.front().candidate.key_class == KeyClass::kGiven;
+  if (!is_given && (!best || best->turned.size() < generous.turned.size())) {
+    if (std::optional<Remedy> checked = confirm_by_check({safer, generous})) {
+      return checked;
+    }
+  }
   if (best) {
     return with_margin(std::move(*best));
   }
-  if (generous.changes.front().candidate.key_class != KeyClass::kGiven) {
+  // It may also have met a further cause, or have been refused for its harm.
+  const auto last = confirmed_.find(generous.settings());
+  if (!is_given && !turned_in(screen(generous)).empty() && last != confirmed_.end() &&
+      turned_in(last->second).empty()) {
     unconfirmed_ = joined(std::move(unconfirmed_), generous.turned);
   }
   return std::nullopt;
-}
-
-/// Behind one full resource there may be another, so the remedy of the cause counts even if it
-/// shows no gain yet.
-bool Experiments::add_best_change(Remedy& remedy, const Goals& goals) {
-  const Observation& present = screen(remedy);
-  std::vector<Candidate> next = bench_.suspects(remedy.settings(), *present.run);
-  std::erase_if(next, [](const Candidate& one) { return one.key_class == KeyClass::kGiven; });
-  next.resize(std::min(next.size(), kTriesInRound));
-  std::optional<Remedy> best;
-  double least = kHarmAfterHelp * harm(present, goals);
-  for (const Candidate& candidate : joined(std::move(next), helpers_)) {
-    Remedy larger = remedy;
-    larger.changes.push_back({candidate, ""});
-    const auto is_same = [&candidate](const Remedy::Change& one) {
-      return one.candidate.key == candidate.key;
-    };
-    if (candidate.weakens || std::ranges::any_of(remedy.changes, is_same) ||
-        !take_large_step(larger)) {
-      continue;
-    }
-    const double left = harm(screen(larger), goals);
-    const bool is_as_good_and_free =
-        best && left == least && candidate.key_class == KeyClass::kSetting &&
-        best->changes.back().candidate.key_class == KeyClass::kCapacity;
-    if (left < least || is_as_good_and_free ||
-        (!best && candidate.is_of_cause &&
-         (!present.run->overloads.empty() || is_full(level_at(*present.run, candidate)) ||
-          (candidate.is_hardware && remedy.changes.empty())))) {
-      least = std::min(least, left);
-      best = std::move(larger);
-    }
-  }
-  remedy = best.value_or(remedy);
-  return best.has_value();
-}
-
-bool Experiments::turns_one(const Remedy& remedy, const Goals& goals) {
-  const Goals turned = turned_in(screen(remedy));
-  return std::ranges::find_first_of(turned, goals) != turned.end();
-}
-
-/// Each change has been tried alone, so two of them stay.
-std::optional<Remedy> Experiments::finish_fewest(Remedy remedy, const Goals& goals) {
-  for (auto index = std::ssize(remedy.changes) - 1; index >= 0 && remedy.changes.size() > 2;
-       --index) {
-    Remedy fewer = remedy;
-    fewer.changes.erase(fewer.changes.begin() + index);
-    remedy = turns_one(fewer, goals) ? fewer : remedy;
-  }
-  remedy.turned = turned_in(screen(remedy));
-  return finish(remedy);
-}
-
-std::optional<Remedy> Experiments::combine(const Goals& goals) {
-  Remedy remedy;
-  while (remedy.changes.size() < 2 || !turns_one(remedy, goals)) {
-    if (remedy.changes.size() == kCombinedMax || !add_best_change(remedy, goals)) {
-      return std::nullopt;
-    }
-  }
-  return finish_fewest(std::move(remedy), goals);
-}
-
-std::optional<Remedy> Experiments::try_best_of_each(const std::vector<Candidate>& candidates) {
-  const auto harm_alone = [this](const Remedy::Change& change) {
-    return harm(screen({.changes = {change}}), missed_);
-  };
-  Remedy remedy;
-  for (const Candidate& candidate : candidates) {
-    Remedy alone{.changes = {{candidate, ""}}};
-    if (!take_large_step(alone) || turns_one(alone, missed_)) {
-      continue;
-    }
-    const auto same = std::ranges::find(
-        remedy.changes, candidate.key, [](const Remedy::Change& one) { return one.candidate.key; });
-    if (same == remedy.changes.end() && remedy.changes.size() < kCombinedMax) {
-      remedy.changes.push_back(alone.changes.front());
-    } else if (same != remedy.changes.end() &&
-               harm_alone(alone.changes.front()) < harm_alone(*same)) {
-      *same = alone.changes.front();
-    }
-  }
-  return remedy.changes.size() > 1 && turns_one(remedy, missed_)
-             ? finish_fewest(std::move(remedy), missed_)
-             : std::nullopt;
 }
 
 }  // namespace napkin::planning

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,8 +33,23 @@ struct Bench {
   };
   /// Gets each remedy that is the best one so far.
   std::function<void(const Remedy&)> announce = [](const Remedy&) {};
+  /// As `screen`, but it may end a run that is certain to miss and has gained nothing so far. The
+  /// result is then that of the system as it is. May be empty.
+  Test glance{};
+  /// As `confirm`, but with the runs of `napkin check`. May be empty.
+  Test check{};
+  /// True if `screen` remembers its runs, and adds each test that a confirmation has failed.
+  bool learns = false;
 };
 
+/// A moderate value uses at most this share of each limit, if a generous one does. Other seeds and
+/// a little more load should not undo it.
+inline constexpr double kUseWithMargin = 0.8;
+
+/// A change helps if it leaves at most this share of the harm. Chance explains smaller gains.
+inline constexpr double kHarmAfterHelp = 0.9;
+
+/// combinations.cpp has the members that change several keys.
 class Experiments {
  public:
   using Goals = std::vector<std::size_t>;
@@ -49,6 +65,14 @@ class Experiments {
   /// as it can.
   [[nodiscard]] std::optional<Remedy> combine(const Goals& goals);
 
+  /// Adds to `remedy`, which may be empty, each change that removes the most urgent cause, and goes
+  /// on with the next one. Then takes back as much as it can.
+  [[nodiscard]] std::optional<Remedy> follow_causes(Remedy remedy,
+                                                    const std::function<bool()>& has_time);
+
+  /// The mildest form of the first change of `follow_causes`. It is not confirmed.
+  [[nodiscard]] std::optional<Remedy> first_step();
+
   /// Gives each of these a large step at once.
   [[nodiscard]] std::optional<Remedy> try_together(const std::vector<Candidate>& candidates);
 
@@ -58,6 +82,15 @@ class Experiments {
 
   /// Tests exactly these values. It is the last step of each remedy, and finds its side effects.
   [[nodiscard]] std::optional<Remedy> confirm(Remedy proposal);
+
+  /// From now on it matters only whether a change is enough, and not how much it helps.
+  void hurry() { is_hurried_ = true; }
+
+  /// True if it was tried alone, could run, and turned no objective.
+  [[nodiscard]] bool has_failed(const Candidate& candidate) const;
+
+  /// The events of a likely further experiment that ends in a remedy.
+  [[nodiscard]] std::uint64_t events_of_experiment() const;
 
   [[nodiscard]] const Bench& bench() const { return bench_; }
 
@@ -76,9 +109,17 @@ class Experiments {
   [[nodiscard]] std::optional<Candidate> best_help(std::size_t goal);
 
  private:
+  [[nodiscard]] std::optional<Remedy> confirm_by(const Bench::Test& test, Remedy proposal);
+  [[nodiscard]] std::optional<Remedy> confirm_by_check(const std::vector<Remedy>& proposals);
+  [[nodiscard]] bool mends_all(const Observation& seen) const;
+  [[nodiscard]] bool remove_cause(Remedy& remedy,
+                                  std::vector<std::string>& removed,
+                                  const std::function<bool()>& has_time);
   [[nodiscard]] bool turns_one(const Remedy& remedy, const Goals& goals);
-  [[nodiscard]] std::optional<Remedy> finish_fewest(Remedy remedy, const Goals& goals);
+  [[nodiscard]] std::optional<Remedy> finish_fewest(Remedy remedy);
   [[nodiscard]] Goals turned_in(const Observation& seen) const;
+  [[nodiscard]] static double level_at(const RunResult& run, const Candidate& candidate);
+  [[nodiscard]] static bool removes_cause(const Observation& before, const Observation& after);
   [[nodiscard]] static double harm(const Observation& seen, const Goals& goals);
   [[nodiscard]] bool has_gone_far_enough(const Observation& seen) const;
   [[nodiscard]] bool take_large_step(Remedy& remedy);
@@ -94,7 +135,13 @@ class Experiments {
   const Observation& base_;
   std::vector<Candidate> helpers_;  // were not enough alone
   Goals unconfirmed_;
+  std::optional<Remedy> first_step_;
+  std::set<std::vector<std::string>> failed_;  // the settings of their first values
   std::size_t variants_ = 0;
+  std::uint64_t events_of_screens_ = 0;
+  std::uint64_t costly_screens_ = 0;     // those that needed a run
+  std::uint64_t events_of_confirm_ = 0;  // the least so far
+  bool is_hurried_ = false;
 };
 
 }  // namespace napkin::planning

@@ -26,6 +26,15 @@ namespace napkin::planning {
 
 namespace {
 
+/// See `Observation::causes`.
+std::vector<std::string> causes_of(const Shortfall& lack) {
+  return lack.calculated.empty() && lack.run
+             ? causes_in(*lack.run)
+             : collected(lack.calculated, [](const CalculatedLoad& one) {
+                 return one.component + "." + one.resource;
+               });
+}
+
 class FixSearch {
  public:
   FixSearch(Examiner& examiner, Duty duty, FixReport& report)
@@ -54,7 +63,8 @@ class FixSearch {
     if (guess) {
       propose_calculated(*guess, adviser);
     }
-    adviser.try_replicas(lost_parts(written_.plan, *facts_));
+    adviser.try_replicas(
+        lost_parts(written_.plan, report_.shortfall.run ? *report_.shortfall.run : *facts_));
     for (const Candidate& one : suspects) {
       if (one.is_hardware && (one.is_of_cause || !adviser.open_goals().empty()) &&
           adviser.has_time()) {
@@ -65,6 +75,10 @@ class FixSearch {
     adviser.search(suspects);
     const bool has_tried_all = adviser.has_time() || (!first.run && report_.advice.untried == 0);
     undercut(adviser);
+    if (const std::optional<Remedy>& step = report_.advice.next_step) {
+      report_.after_next_step =
+          examiner_.examine(step->settings(), duty_, Rigour::kScreen).outcome.shortfall;
+    }
     if (!report_.advice.remedies.empty()) {
       report_.is_exhaustive = !costs_money(adviser) || (report_.is_exhaustive && has_tried_all);
       add_room();
@@ -164,7 +178,8 @@ class FixSearch {
         .announce =
             [this](const Remedy& one) {
               trials_.announce({one.settings(), dollars_ + one.extra_cost.value_or(0), true, true});
-            }};
+            },
+        .learns = true};
   }
 
   /// The run decides the size of a fleet that scales.
@@ -212,7 +227,7 @@ class FixSearch {
       for (const CalculatedLoad& busy : lack.calculated) {
         sum += busy.load;
       }
-      return {{kOfOverload * sum}, facts_};
+      return {{kOfOverload * sum}, facts_, causes_of(lack)};
     }
     double used = 0;
     for (const ExpectationResult& objective : one.run->expectations) {
@@ -221,7 +236,8 @@ class FixSearch {
     const double missed = 1 + (lack.broken ? excess_over(*lack.broken) : 0) +
                           (lack.overload ? lack.overload->load : 0) +
                           (lack.availability ? lack.availability->budget_used : 0);
-    return {{one.outcome.verdict == Verdict::kMet ? used : missed + kCent}, one.run};
+    return {
+        {one.outcome.verdict == Verdict::kMet ? used : missed + kCent}, one.run, causes_of(lack)};
   }
 
   /// A variant that still lacks the same cores after the loss of a region needs no run.

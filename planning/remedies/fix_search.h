@@ -26,6 +26,7 @@ struct FixReport {
   Shortfall shortfall{};
   std::vector<std::string> load{};  ///< the overrides for the load to plan for
   Advice advice{};                  ///< its remedies meet all conditions
+  Shortfall after_next_step{};      ///< of that advice
   bool has_undecided = false;       ///< noise hides whether a remedy is enough
   std::string stop_reason{};        ///< empty if the search has ended by itself
   SearchEffort effort{};

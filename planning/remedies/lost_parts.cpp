@@ -1,8 +1,7 @@
-// The single points of failure that a run has hit.
+#include "planning/remedies/lost_parts.h"
 
 #include <algorithm>
 
-#include "planning/remedies/adviser.h"
 #include "planning/settled_start.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -18,9 +17,10 @@ std::vector<LostPart> lost_parts(const ScenarioPlan& plan, const RunResult& resu
   std::vector<LostPart> lost;
   for (const Cause& cause : result.causes) {
     const ComponentModel* const part = model.find(cause.component);
+    const Fact<std::int64_t> copies = part == nullptr ? Fact<std::int64_t>() : copies_of(*part);
     if (part == nullptr || !cause.event || !is_among(cause.event->name, "kill crash") ||
         !cause.event->components.contains(cause.component) || !is_in_system(*part->part) ||
-        part->copies.key.empty() || is_overridden(model, part->copies.key) ||
+        copies.key.empty() || is_overridden(model, copies.key) ||
         plan.common_name(*part->part) != part->name() ||
         find_in(lost, part->name(), &LostPart::component) != nullptr) {
       continue;
@@ -31,12 +31,12 @@ std::vector<LostPart> lost_parts(const ScenarioPlan& plan, const RunResult& resu
     const auto is_own = [&](const std::string& host) {
       return host.starts_with(part->name() + "[") || host.starts_with(part->name() + ".shard[");
     };
-    const std::string& key = part->copies.key;
-    if (part->copies.value == 1 || is_whole ||
+    const std::string& key = copies.key;
+    if (copies.value == 1 || is_whole ||
         std::ranges::count_if(cause.event->hosts, is_own) >= part->instances) {
       lost.push_back(
           {part->name(),
-           part->copies.value == 1,
+           copies.value == 1,
            is_whole,
            {.path = key,
             .values = {model.value_text(part->key + ".replication") == "raft" ? "3" : "2"},

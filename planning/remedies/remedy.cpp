@@ -5,10 +5,12 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "planning/cost/fleet_bill.h"
 #include "planning/cost/fleet_cost.h"
 #include "sim/base/assert.h"
+#include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::planning {
@@ -17,13 +19,33 @@ namespace {
 
 /// `blamed` has what the settings at the cause relieve.
 auto rank_of(const Remedy& one, const std::set<std::string>& blamed) {
-  return std::tuple(one.harm(),
-                    std::round(100 * std::max(one.extra_cost.value_or(HUGE_VAL), 0.0)),
+  constexpr double kHidesSymptom = 0.1;  // a larger harm is worse than a weaker guarantee
+  const auto has = [&one](auto property) {
+    return std::ranges::any_of(one.changes, property, &Remedy::Change::candidate);
+  };
+  const Candidate& first = one.changes.front().candidate;
+  return std::tuple(one.harm() > kHidesSymptom,
+                    has([](const Candidate& key) { return key.weakens; }),
+                    one.harm(),
                     -std::ssize(one.turned),
+                    std::round(100 * std::max(one.extra_cost.value_or(HUGE_VAL), 0.0)),
                     one.switches_off(),
-                    !blamed.contains(one.changes.front().candidate.relieves),
+                    has([](const Candidate& key) { return key.key_class == KeyClass::kCapacity; }),
                     one.changes.size(),
-                    -one.changes.front().candidate.weight);
+                    !first.is_of_decision && !blamed.contains(first.relieves),
+                    first.author,
+                    -first.weight);
+}
+
+/// Many free settings may work, and must not hide the key for which the facts speak most.
+void show_nearest(std::vector<Remedy>& ranked) {
+  const auto nearest = std::ranges::max_element(ranked, {}, [&ranked](const Remedy& one) {
+    return std::tuple(
+        !one.gives_up(), one.turned == ranked.front().turned, one.changes.front().candidate.weight);
+  });
+  if (std::cmp_greater_equal(nearest - ranked.begin(), kRemediesShown) && !nearest->gives_up()) {
+    std::rotate(ranked.begin() + kRemediesShown - 1, nearest, std::next(nearest));
+  }
 }
 
 /// It buys servers so that the victims are a smaller share, and they still never recover.
@@ -42,8 +64,15 @@ bool is_far_worse(const Remedy& one, const Remedy& better) {
   const double other = better.extra_cost.value_or(HUGE_VAL);
   constexpr double kTimesTheHarm = 5;
   const bool harms_more = !one.effects.empty() && one.harm() > kTimesTheHarm * better.harm();
+  const auto is_huge = [](const Remedy::Change& change) {
+    const auto now = parse_number<double>(change.candidate.present);
+    return change.candidate.is_hardware && now &&
+           parse_number<double>(change.value) > kTimesThePrice * *now;
+  };
+  const bool is_free = other < 1 && !better.gives_up();
   return std::ranges::includes(better.turned, one.turned) &&
-         ((harms_more && (price >= other || only_dilutes(one))) ||
+         ((is_free && std::ranges::any_of(one.changes, is_huge)) ||
+          (harms_more && (price >= other || only_dilutes(one))) ||
           price > kTimesThePrice * std::max(other, kPriceOfAServer));
 }
 
@@ -54,6 +83,32 @@ bool has_same_keys(const Remedy& one, const Remedy& other) {
 }
 
 }  // namespace
+
+std::vector<std::string> causes_in(const RunResult& run) {
+  std::vector<std::string> names;
+  for (const Cause& main : run.causes) {
+    if (main.objective ? run.expectations.at(*main.objective).verdict != Verdict::kMissed
+                       : !names.empty()) {
+      continue;
+    }
+    for (const Cause& cause : main.kind == CauseKind::kUnsure ? main.others : std::vector{main}) {
+      // The loss of the only instance is another cause than the calls to one of several.
+      const auto* const owner = find_in(run.components, cause.component, &ComponentResult::name);
+      const bool is_lone =
+          cause.kind == CauseKind::kFault && owner != nullptr && owner->instances.size() == 1;
+      add_once(names,
+               cause.limit ? cause.limit->component + "." + cause.limit->resource
+                           : cause.component + ": " +
+                                 std::string(is_lone ? "lone" : to_string(cause.kind)));
+    }
+  }
+  for (const Overload& overload : run.overloads) {
+    if (!overload.is_expected) {
+      add_once(names, overload.component + "." + overload.resource);
+    }
+  }
+  return names;
+}
 
 std::vector<std::string> Remedy::settings() const {
   std::vector<std::string> all;
@@ -135,6 +190,7 @@ void add_ranked(Remedy remedy, std::vector<Remedy>& ranked) {
       ranked.push_back(std::move(one));
     }
   }
+  show_nearest(ranked);
 }
 
 }  // namespace napkin::planning

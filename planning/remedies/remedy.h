@@ -17,7 +17,12 @@ namespace napkin::planning {
 struct Observation {
   std::vector<double> excess{};  ///< for each objective; empty if the variant cannot run
   std::shared_ptr<const RunResult> run{};
+  std::vector<std::string> causes{};  ///< of its misses and overloads, the most urgent first
+  bool is_undecided = false;          ///< noise alone keeps an objective from being met
 };
+
+/// Names for `Observation::causes`. They are equal in two runs that have the same cause.
+[[nodiscard]] std::vector<std::string> causes_in(const RunResult& run);
 
 /// Confirmed changes that turn some objectives, and break none.
 struct Remedy {
@@ -53,9 +58,12 @@ struct Remedy {
                                                   const CompiledScenario& after,
                                                   const PriceBook& prices);
 
-/// Adds it to a ranked list. Those with the least harm come first, then the cheapest, then the
-/// likeliest. Beside one that gives nothing up, none stays that only dilutes a fault or is far
-/// worse.
+/// An answer shows so many remedies.
+inline constexpr std::size_t kRemediesShown = 3;
+
+/// Adds it to a ranked list. The harmless ones come first, and of those the most complete, the
+/// cheapest, and then the likeliest; the one nearest to the cause is among the first three. Beside
+/// one that gives nothing up, none stays that only dilutes a fault or is far worse.
 void add_ranked(Remedy remedy, std::vector<Remedy>& ranked);
 
 }  // namespace napkin::planning

@@ -6,6 +6,8 @@
 #include <map>
 #include <utility>
 
+#include "planning/remedies/key_values.h"
+#include "planning/remedies/lost_parts.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -28,8 +30,7 @@ constexpr double kByAProduct = 1.5;
 constexpr double kWithoutSign = 0.1;
 constexpr double kOfATrade = 0.7;
 constexpr double kTellingShare = 0.02;  // of the run, for a timer
-constexpr double kUndeclared = 0.25;    // the other direction of a setting
-constexpr double kOfTheBottleneck = 6;  // above all products of the others
+constexpr double kUndeclared = 0.25;    // a change that only the type of a setting suggests
 constexpr double kOfABusyResource = 0.9;
 constexpr double kOfADecision =
     26;  // above a written value of the bottleneck, and the rate of a copy
@@ -95,13 +96,13 @@ class RunSigns {
     if (is_in_chain(lever, move) || is_of_decision(lever, move)) {
       return (move.weakens ? kOfATrade : 1) * kOfADecision;
     }
-    const double place = lever.component.empty() ? kAtTheCause
-                         : lever.callee.empty()
-                             ? nearness(lever.component)
-                             : (nearness(lever.component) + nearness(lever.callee)) / 2;
-    const double author = lever.origin == Origin::kDefault   ? 1
+    if (is_advised(lever) && !move.weakens) {
+      return kByTheAuthor;
+    }
+    const double place = place_of(lever);
+    const double author = lever.is_written                   ? kByTheAuthor
                           : lever.origin == Origin::kProduct ? kByAProduct
-                                                             : kByTheAuthor;
+                                                             : 1;
     const bool has_sign = move.signs.empty() || (has_fault_ && is_among("fault", move.signs)) ||
                           (has_timeouts_ && is_among("timeouts", move.signs)) ||
                           (has_failures_ && is_among("failures", move.signs)) ||
@@ -126,7 +127,34 @@ class RunSigns {
            (is_awaited(lever.key) && move.way == LeverMove::Way::kMore ? kOfTheBottleneck : 1);
   }
 
+  /// True for a protection against the dead server for which the victims have waited in vain.
+  [[nodiscard]] bool guards_cause(const Lever& lever, const LeverMove& move) const {
+    return move.guards == Danger::kDeadServer && find_in(silent_, lever.component) != nullptr;
+  }
+
+  /// Without a traced victim, each component may be on their path.
+  [[nodiscard]] bool is_on_path(const Lever& lever) const {
+    return !has_victims_ || place_of(lever) >= kNextToIt;
+  }
+
  private:
+  /// True if a notice about a component at the cause names this key, which the scenario lacks.
+  [[nodiscard]] bool is_advised(const Lever& lever) const {
+    const std::string word = lever.key.substr(lever.key.rfind('.') + 1);
+    return !lever.value && word.find('_') != std::string::npos &&
+           std::ranges::any_of(result_.notices.all, [&](const Notice& one) {
+             return (one.subject == lever.component || one.subject == lever.callee) &&
+                    nearness(one.subject) == kAtTheCause &&
+                    one.text.find(" " + word) != std::string::npos;
+           });
+  }
+
+  [[nodiscard]] double place_of(const Lever& lever) const {
+    return lever.component.empty() ? kAtTheCause
+           : lever.callee.empty()  ? nearness(lever.component)
+                                   : (nearness(lever.component) + nearness(lever.callee)) / 2;
+  }
+
   /// Without a resource of that name, the victims have waited for the `policy`.
   void add_wait(const std::string& component, const std::string& name, const std::string& policy) {
     const auto* const owner = find_in(result_.components, component, &ComponentResult::name);
@@ -139,9 +167,20 @@ class RunSigns {
 
   void add_cause(const Cause& cause) {
     has_outage_ = has_outage_ || (cause.event && cause.event->verb.harm == Harm::kStops);
-    for (const std::string& name :
-         {cause.component, cause.stop.at.component, cause.stop.caller.component}) {
+    const ComponentModel* const hit = model_.find(cause.stop.at.component);
+    if (cause.event && cause.event->verb.harm == Harm::kStops && cause.stop.failure == "time_out" &&
+        hit != nullptr && hit->instances > 1) {
+      silent_.push_back(hit->name());
+    }
+    has_victims_ = has_victims_ || cause.victim;
+    for (const std::string& name : {cause.component,
+                                    cause.stop.at.component,
+                                    cause.stop.caller.component,
+                                    cause.missed_cache}) {
       raise(name, kAtTheCause);
+    }
+    for (const Sender& sender : cause.senders) {
+      raise(sender.component, kOnTheirPath);
     }
     for (const VictimStop& stop : cause.victim ? cause.victim->stops : std::vector<VictimStop>()) {
       raise(stop.at.component, kOnTheirPath);
@@ -219,55 +258,17 @@ class RunSigns {
   const RunResult& result_;
   bool has_fault_;
   bool has_outage_ = false;
+  bool has_victims_ = false;
   bool has_timeouts_ = false;
   bool has_failures_ = false;
   std::map<std::string, double> nearness_;  // to the victims, by the entry of a component
   std::vector<std::string> awaited_;        // the keys of the resources for which they waited
   std::vector<std::string> overloaded_;     // components, by arithmetic
+  std::vector<std::string> silent_;         // components with a dead server that callers still call
   std::vector<std::string> decisive_;       // those of the decisions that have stopped them
   std::vector<std::string> chain_;          // the timeouts or the retries on their way
   LeverMove::Way chain_way_ = LeverMove::Way::kMore;
 };
-
-/// A time that is longer than the run never ends in it, as with a timeout that is switched off.
-/// Returns the factor that shortens such a setting to a part of the run; for others, 1.
-double factor_into_run(const Lever& lever, Duration run) {
-  constexpr double kPartOfRun = 0.125;  // the large step then leaves a second of a minute
-  const Parsed<Quantity> time = parse_quantity(lever.text(), QuantityKind::kDuration);
-  return lever.unit == QuantityKind::kDuration && lever.key_class == KeyClass::kSetting && time &&
-                 Duration(time->whole) > run
-             ? kPartOfRun * static_cast<double>(run.count()) / time->value
-             : 1;
-}
-
-Candidate candidate_of(const Lever& lever, const LeverMove& move, Duration run) {
-  using Way = LeverMove::Way;
-  const bool is_scaled = move.way == Way::kMore || move.way == Way::kLess;
-  Candidate candidate{
-      .path = move.value == "null" ? lever.key : lever.name(),
-      .values = {},
-      .relieves = lever.callee.empty() ? lever.component : "calls to " + lever.callee,
-      .has_price = lever.unit != QuantityKind::kBandwidth || lever.key_class == KeyClass::kSetting,
-      .key_class = lever.key_class,
-      .key = lever.key,
-      .present = lever.text(),
-      .word = lever.word,
-      .risk = std::string(move.risk),
-      .weakens = move.weakens};
-  if (!is_scaled) {
-    candidate.values = {std::string(move.value)};
-    return candidate;
-  }
-  constexpr double kLargeStep = 8;
-  const double start = factor_into_run(lever, run);
-  for (const double times : {1.25, 1.5, 2.0, 3.0, 4.0, 6.0, kLargeStep, 16.0, 32.0, 64.0, 256.0}) {
-    const std::string value = lever.scaled(move.way == Way::kMore ? times : start / times);
-    if (!value.empty() && find_in(candidate.values, value) == nullptr) {
-      add_once(times <= kLargeStep ? candidate.values : candidate.further, value);
-    }
-  }
-  return candidate;
-}
 
 /// A resource knows the values that its load needs, and the machines that more instances need.
 void add_capacity_suspect(const SystemModel& model,
@@ -324,6 +325,19 @@ void add_advised(const SystemModel& model, const std::string& advice, std::vecto
   same->is_of_cause = true;
 }
 
+/// No setting mends the loss of the only instance, so a second one comes before all of them.
+void put_replicas_first(const ScenarioPlan& plan,
+                        const RunResult& result,
+                        std::vector<Candidate>& all) {
+  for (const LostPart& part : lost_parts(plan, result)) {
+    Candidate* const more = find_in(all, part.replica.key, &Candidate::key);
+    if (more != nullptr && part.is_lone && !part.is_named_whole) {
+      more->weight = part.replica.weight;
+      more->is_of_cause = true;
+    }
+  }
+}
+
 /// The rate of a copy comes first. The size before a move is no remedy: it would need another move.
 void put_moves_first(const ScenarioPlan& plan,
                      const RunResult& result,
@@ -341,23 +355,28 @@ void put_moves_first(const ScenarioPlan& plan,
       return !move.size_path.empty() && one.key == move.size_path;
     });
     const Candidate* const known = find_in(all, move.rate_path, &Candidate::key);
-    Candidate slower{.path = known == nullptr ? move.rate_path : known->path,
-                     .values = {},
-                     .relieves = "the move of " + move.component,
-                     .is_of_cause = true,
-                     .weight = kOfACopy,
-                     .key_class = KeyClass::kSetting,
-                     .key = move.rate_path,
-                     .present = known == nullptr ? "unlimited" : known->present,
-                     .word = move.method == nullptr ? "" : move.method->throttle,
-                     .risk = "the move takes longer",
-                     .slows_copy_of = move.component};
+    Candidate slower{
+        .path = known == nullptr ? move.rate_path : known->path,
+        .values = {},
+        .relieves = "the move of " + move.component,
+        .is_of_cause = true,
+        .weight = kOfACopy,
+        .key_class = KeyClass::kSetting,
+        .key = move.rate_path,
+        .present = known == nullptr || known->present.empty() ? "unlimited" : known->present,
+        .word = move.method == nullptr ? "" : move.method->throttle,
+        .risk = "the move takes longer",
+        .slows_copy_of = move.component};
     for (const double times : {1.5, 2.0, 3.0, 4.0, 8.0, 16.0, 64.0}) {
       const double rate =
           move.plan.streams * round_to_digits(copy->rate() / move.plan.streams / times, 2);
       (times <= 8 ? slower.values : slower.further)
           .push_back(move.setting_for(rate).substr(move.rate_path.size() + 1));
     }
+    // Its values follow from the measured rate, and replace the guesses for a key without a number.
+    std::erase_if(all, [&](const Candidate& one) {
+      return one.key == slower.key && slower.present == "unlimited";
+    });
     all.push_back(std::move(slower));
   }
 }
@@ -391,12 +410,17 @@ std::vector<Candidate> suspects_for(const ScenarioPlan& plan,
   const RunResult& result = shortfall.run ? *shortfall.run : calm;
   const SystemModel model(plan);
   const RunSigns signs(model, shortfall, result);
+  const TimesOfRun times = TimesOfRun::of(result);
   std::vector<Candidate> all;
   for (const Lever& lever : levers_of(model)) {
     for (const LeverMove& move : lever.moves) {
-      if (Candidate candidate = candidate_of(lever, move, result.duration);
-          !candidate.values.empty()) {
-        candidate.weight = signs.weight_of(lever, move);
+      // The words of a long list come after the other changes.
+      const auto words = std::ranges::count(lever.moves, LeverMove::Way::kTo, &LeverMove::way);
+      const double share = move.is_declared || words <= 3 ? 1 : 3 / static_cast<double>(words);
+      for (Candidate& candidate : candidates_of(lever, move, times)) {
+        candidate.weight = share * signs.weight_of(lever, move);
+        candidate.is_of_cause = signs.guards_cause(lever, move);
+        candidate.is_on_path = signs.is_on_path(lever);
         candidate.is_in_chain = signs.is_in_chain(lever, move);
         candidate.is_of_decision = signs.is_of_decision(lever, move);
         all.push_back(std::move(candidate));
@@ -419,6 +443,7 @@ std::vector<Candidate> suspects_for(const ScenarioPlan& plan,
     return is_overridden(model, one.key) || is_overridden(model, one.path);
   });
   put_moves_first(plan, result, all);
+  put_replicas_first(plan, result, all);
   std::multimap<double, Candidate, std::greater<>> by_weight;
   for (Candidate& candidate : all) {
     const double weight = candidate.weight;

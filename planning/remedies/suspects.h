@@ -6,6 +6,9 @@
 
 namespace napkin::planning {
 
+/// That of the resource for which the victims waited. It is above all products of the lesser facts.
+inline constexpr double kOfTheBottleneck = 6;
+
 /// From this weight on, a change is worth a run even if another one works.
 inline constexpr double kLikelyWeight = 1;
 
@@ -16,7 +19,7 @@ inline constexpr double kPossibleWeight = 0.2;
 /// is far from the victims.
 inline constexpr double kLeastWeight = 0.07;
 
-/// Each change of a key that the declarations allow, also of the givens. The facts of the run
+/// Each change that the keys allow, also of the givens. The facts of the run
 /// decide only their order: the likeliest comes first. `calm` is the run without a failure.
 [[nodiscard]] std::vector<Candidate> suspects_for(const ScenarioPlan& plan,
                                                   const Shortfall& shortfall,

@@ -4,66 +4,14 @@
 #include <utility>
 
 #include "planning/first_answers.h"
+#include "planning/remedies/lost_trials.h"
 #include "planning/search/calculated_fleet.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
-#include "sim/spec/timeline_entry.h"
 
 namespace napkin::planning {
 
 namespace {
-
-/// How much later than in `before` the first cut-over of `after` begins.
-Duration lateness_of_cut_over(const RunResult& before, const RunResult& after) {
-  for (const ComponentResult& store : before.components) {
-    const auto* const same = find_in(after.components, store.name, &ComponentResult::name);
-    if (same != nullptr && !store.moves.empty() && !same->moves.empty()) {
-      const std::optional<Time> written = store.moves.front().stopped_at;
-      const std::optional<Time> changed = same->moves.front().stopped_at;
-      return written && changed ? *changed - *written : Duration{0};
-    }
-  }
-  return {};
-}
-
-/// True if a cut-over has held the writes for so long that users notice it.
-bool has_long_cut_over(const RunResult& run) {
-  return std::ranges::any_of(run.components, [&run](const ComponentResult& store) {
-    return std::ranges::any_of(store.moves, [&run](const DataMove& move) {
-      return move.stopped_at && move.switched_at.value_or(run.duration) - *move.stopped_at > 2s;
-    });
-  });
-}
-
-/// The moments of a period at which a remedy is tried. A short spike needs more, to meet its timer.
-std::int64_t moments_in(const ScenarioPlan& plan, Duration period) {
-  constexpr std::int64_t kFewest = 4;
-  constexpr std::int64_t kMost = 32;
-  std::int64_t moments = kFewest;
-  const SystemModel model(plan);
-  for (const LoadShape* const load : model.loads()) {
-    for (const LoadShape::Spike& spike : load->spikes) {
-      moments = std::max(moments, period / std::max<Duration>(spike.lasting, 1ms) + 1);
-    }
-  }
-  return std::min(moments, kMost);
-}
-
-/// The settings that make each spike later, unless the run begins with it.
-std::vector<std::string> later_spikes(const ScenarioPlan& plan, Duration delay) {
-  std::vector<std::string> settings;
-  const SystemModel model(plan);
-  for (const LoadShape* const load : model.loads()) {
-    std::vector<LoadShape::Spike> spikes = load->spikes;
-    for (LoadShape::Spike& spike : spikes) {
-      spike.at = spike.at > Time{0} ? add_saturating(spike.at, delay) : spike.at;
-    }
-    if (!spikes.empty()) {
-      settings.push_back(load->with_spikes(spikes).text());
-    }
-  }
-  return settings;
-}
 
 /// The overload for which `check` refuses the run; null if there is none.
 const Overload* refused_overload(const RunResult& run) {
@@ -163,7 +111,7 @@ std::optional<Observation> VariantRuns::observe_by_arithmetic(
   for (const std::size_t goal : goals_) {
     excess[goal] = 1 + std::max(excess[goal] - 1, 1e-3) * after / before;
   }
-  return Observation{std::move(excess), summary_};
+  return Observation{std::move(excess), summary_, causes_in(result_)};
 }
 
 /// A run that stays at a peak, or lacks the timeline, has no written start to keep.
@@ -185,84 +133,26 @@ bool VariantRuns::is_goal(std::size_t objective) const {
   return find_in(goals_, objective) != nullptr;
 }
 
-/// If the scenario misses nothing yet, a variant has not mended it while a part is overloaded.
+/// A variant has not mended an objective while a backlog grows that it has caused, or that has
+/// caused the miss: a longer timeout only hides that until after the run. If the scenario misses
+/// nothing yet, any overload counts.
 std::vector<double> VariantRuns::excess_in(const RunResult& run) const {
   std::vector<double> excess = collected(run.expectations, excess_over);
-  const Overload* const overload = refused_overload(run);
   for (const std::size_t goal : goals_) {
-    if (overload != nullptr && result_.expectations[goal].verdict != Verdict::kMissed) {
-      excess.at(goal) = std::max(excess.at(goal), 1 + std::max(overload->load, 1.0));
+    const Cause* const cause = find_in(result_.causes, std::optional(goal), &Cause::objective);
+    for (const Overload& overload : run.overloads) {
+      const bool is_other_flaw =
+          find_in(result_.overloads, overload.component, &Overload::component) != nullptr &&
+          (cause == nullptr || (cause->component != overload.component &&
+                                cause->stop.at.component != overload.component));
+      const bool counts = result_.expectations[goal].verdict != Verdict::kMissed ||
+                          (!overload.is_shedding() && !is_other_flaw);
+      if (!overload.is_expected && counts) {
+        excess.at(goal) = std::max(excess.at(goal), 1 + std::max(overload.load, 1.0));
+      }
     }
   }
   return excess;
-}
-
-void VariantRuns::postpone(ScenarioPlan& plan, Delay delay) const {
-  const auto shift = [delay](std::optional<Duration>& time) {
-    time = time > Duration::zero() ? std::optional(add_saturating(*time, delay.time)) : time;
-  };
-  for (std::size_t index = 0; index < plan.keys.timeline.size(); ++index) {
-    const TimelineEvent* const event = find_in(result_.timeline, index, &TimelineEvent::entry);
-    if (!delay.spares_planned_changes || event == nullptr || !event->verb.is_planned) {
-      shift(plan.keys.timeline[index].when.at);
-      shift(plan.keys.timeline[index].when.until);
-    }
-  }
-  for (Expectation& objective : plan.expectations) {
-    shift(objective.measure.window.start);
-    shift(objective.measure.window.end);
-  }
-  plan.keys.run.duration = add_saturating(plan.keys.run.duration, delay.time);
-}
-
-/// A remedy must also work if the fault comes at another moment of a period that it has changed,
-/// or meets a cut-over that it has only postponed.
-std::vector<VariantRuns::Delay> VariantRuns::other_moments(const std::vector<std::string>& settings,
-                                                           const RunResult& run) const {
-  std::vector<Delay> delays;
-  const Duration period = changed_period(settings);
-  const std::int64_t moments = period > Duration{0} ? moments_in(load({}).plan, period) : 0;
-  for (std::int64_t moment = 1; moment < moments; ++moment) {
-    delays.push_back({period * moment / moments, false});
-  }
-  if (const Duration late = lateness_of_cut_over(result_, run);
-      late > 1s && has_long_cut_over(result_) &&
-      std::ranges::any_of(result_.timeline, &TimelineEvent::is_fault)) {
-    delays.push_back({late, true});
-  }
-  return delays;
-}
-
-/// The longest timer that these settings change, if the moment of a fault within its period could
-/// matter; else 0. Other seeds already shift short ones, and a curve of load is tied to its times.
-Duration VariantRuns::changed_period(const std::vector<std::string>& settings) const {
-  constexpr int kShortPart = 20;  // of the run
-  const CompiledScenario written = load({});
-  const SystemModel before(written.plan);
-  if (result_.timeline.empty() && before.without_spikes().empty()) {
-    return {};
-  }
-  const CompiledScenario variant = load(settings);
-  const SystemModel after(variant.plan);
-  Duration longest{0};
-  const auto timers_of = [](const ComponentModel* one) {
-    return one == nullptr ? std::vector<Fact<Duration>>()
-                          : joined(joined(one->periods, one->dated_periods), one->check_periods);
-  };
-  for (const ComponentModel& component : after.components()) {
-    const std::vector<Fact<Duration>> old = timers_of(before.find(component.name()));
-    for (const Fact<Duration>& period : timers_of(&component)) {
-      const auto is_same = [&period](const Fact<Duration>& one) {
-        return one.key == period.key && one.value == period.value;
-      };
-      longest = std::ranges::any_of(old, is_same) ? longest : std::max(longest, period.value);
-    }
-  }
-  const Duration run = variant.plan.keys.run.duration;
-  const bool is_steady = std::ranges::all_of(after.loads(), [](const LoadShape* load) {
-    return load->curve.empty() && !load->is_recorded;
-  });
-  return is_steady && longest > run / kShortPart ? std::min(longest, 2 * run) : Duration{0};
 }
 
 CompiledScenario VariantRuns::load(const std::vector<std::string>& settings) const {
@@ -271,63 +161,109 @@ CompiledScenario VariantRuns::load(const std::vector<std::string>& settings) con
   return runner_.load(request);
 }
 
-Observation VariantRuns::observe(const std::vector<std::string>& settings,
-                                 bool confirms,
-                                 Delay delay) {
-  // A variant with far more events than the scenario has a storm of its own, and is no remedy.
+Observation VariantRuns::observation_of(std::shared_ptr<const RunResult> run) const {
+  return {excess_in(*run), run, causes_in(*run)};
+}
+
+/// A variant with far more events than the scenario has a storm of its own, and is no remedy.
+std::int64_t VariantRuns::events_max() const {
   constexpr std::uint64_t kTimesTheEvents = 20;
   constexpr std::uint64_t kFewEvents = 2'000'000;
+  return static_cast<std::int64_t>(kFewEvents +
+                                   kTimesTheEvents * result_.events / result_.replications);
+}
+
+RunResult VariantRuns::simulate(const std::vector<std::string>& settings,
+                                SizedVariant& sized,
+                                Test test,
+                                Delay delay,
+                                const GivingUp& gives_up) {
+  CompiledScenario& variant = sized.scenario;
+  if (delay.time > Duration{0} && !delay.spares_planned_changes) {
+    variant = load(joined(settings, later_spikes(variant.plan, delay.time)));
+  }
+  RunKeys& keys = variant.plan.keys.run;
+  variant.plan.claims.clear();
+  postpone(variant.plan, result_, delay);
+  Study study = kStudyOfCheck;
+  if (test != Test::kCheck) {
+    keys.budget.events = std::min(keys.budget.events.value_or(events_max()), events_max());
+    const int effort = test == Test::kConfirm ? kVariantEffort : 0;
+    study = study.with_effort(effort, effort);
+  }
+  if (test == Test::kConfirm) {
+    ++keys.seed;
+  } else if (test != Test::kCheck) {
+    keys.replications = replications_;
+    variant.plan.until.reset();
+  }
+  RunResult run = runner_.run(variant, study, {.gives_up = gives_up});
+  effort_ += {.runs = run.replications, .events = run.events + run.later_run.events};
+  return run;
+}
+
+Observation VariantRuns::observe(const std::vector<std::string>& settings, Test test, Delay delay) {
   if (!runner_.go_on()) {
     RunResult none;
     none.incomplete_reason = "interrupted";
     throw SearchStopped(none);
   }
-  RunResult run;
-  const auto most = static_cast<std::int64_t>(kFewEvents + kTimesTheEvents * result_.events /
-                                                               result_.replications);
-  const auto simulate = [&](SizedVariant& own) {
-    CompiledScenario& variant = own.scenario;
-    if (delay.time > Duration{0} && !delay.spares_planned_changes) {
-      variant = load(joined(settings, later_spikes(variant.plan, delay.time)));
-    }
-    RunKeys& keys = variant.plan.keys.run;
-    variant.plan.claims.clear();
-    postpone(variant.plan, delay);
-    keys.budget.events = std::min(keys.budget.events.value_or(most), most);
-    if (confirms) {
-      ++keys.seed;
-    } else {
-      keys.replications = replications_;
-      variant.plan.until.reset();
-    }
-    const int effort = confirms ? kVariantEffort : 0;
-    RunResult one = runner_.run(variant, kStudyOfCheck.with_effort(effort, effort), {});
-    effort_ += {.runs = one.replications, .events = one.events};
-    later_events_ += one.later_run.events;
-    return one;
+  bool is_lost = false;
+  GivingUp gives_up;
+  if (test == Test::kGlance && gives_up_) {
+    gives_up = [&](Time now, const std::vector<std::int64_t>& victims) {
+      return is_lost = gives_up_(now, victims);
+    };
+  }
+  const RunPurpose purpose =
+      test == Test::kConfirm || delay.time > 0s ? RunPurpose::kVerdict : RunPurpose::kTrial;
+  bool has_run = false;
+  const auto variant = [&] {
+    SizedVariant written{load(settings), {}};
+    SizedVariant own = test == Test::kCheck ? written : sized(settings, purpose);
+    // A run that must grow to a third of the written one would probably have to grow again.
+    const bool is_near = has_run && own.size.is_short &&
+                         3 * own.size.duration > written.scenario.plan.keys.run.duration;
+    return is_near ? written : own;
   };
+  const auto run_once = [&](SizedVariant& one) {
+    has_run = true;
+    return simulate(settings, one, test, delay, gives_up);
+  };
+  RunResult run;
   try {
     if (std::optional<Observation> known = observe_by_arithmetic(settings)) {
       return std::move(*known);
     }
-    const RunPurpose purpose =
-        confirms || delay.time > 0s ? RunPurpose::kVerdict : RunPurpose::kTrial;
-    run = run_long_enough(needs_, [&] { return sized(settings, purpose); }, simulate).result;
+    // The slow requests of a poor variant must not lengthen the screens of all others.
+    if (settings.empty() || purpose == RunPurpose::kVerdict) {
+      const RunNeeds before = needs_;
+      run = run_long_enough(needs_, variant, run_once).result;
+      needs_ = settings.empty() ? needs_ : before;
+    } else {
+      SizedVariant once = variant();
+      run = once.size.is_affordable ? run_once(once) : RunResult{.complete = false};
+    }
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
   } catch (const ScriptError& error) {
     notices_.add(notice_of_script(name_of_trial(settings), error));
     return {};
   }
-  effort_.variants += confirms ? 0 : 1;
-  if (!run.complete && std::cmp_less(run.events, most)) {
+  effort_.variants += test == Test::kGlance || test == Test::kScreen ? 1 : 0;
+  if (is_lost) {
+    return base_;
+  }
+  if (!run.complete && std::cmp_less(run.events, events_max())) {
     throw SearchStopped(run);
   }
   if (!run.complete || run.expectations.size() != result_.expectations.size()) {
     return {};
   }
-  std::vector<double> excess = excess_in(run);
-  return {std::move(excess), summary_of(std::move(run))};
+  if (settings.empty()) {
+    gives_up_ = giving_up_like(run, goals_);
+  }
+  return observation_of(summary_of(std::move(run)));
 }
 
 bool VariantRuns::shows_misses(const Observation& seen) const {
@@ -339,63 +275,96 @@ bool VariantRuns::shows_misses(const Observation& seen) const {
 Observation VariantRuns::screen_base() {
   is_sized_ = true;
   if (!overloads_.empty()) {
-    return {excess_in(result_), summary_};
+    return observation_of(summary_);
   }
   if (sized({}, RunPurpose::kTrial).size.is_short) {
-    Observation seen = screen({});
+    base_ = screen({});
     const std::vector<double> written = excess_in(result_);
     const auto is_missed = [](double excess) { return excess > 1; };
-    if (shows_misses(seen) && std::ranges::equal(seen.excess, written, {}, is_missed, is_missed)) {
-      return seen;
+    if (shows_misses(base_) &&
+        std::ranges::equal(base_.excess, written, {}, is_missed, is_missed)) {
+      return base_;
     }
   }
   is_sized_ = false;
   while (true) {
-    Observation seen = std::cmp_equal(replications_, result_.replications)
-                           ? Observation{excess_in(result_), summary_}
-                           : screen({});
-    if (shows_misses(seen) || std::cmp_equal(replications_, result_.replications)) {
-      return seen;
+    if (std::cmp_equal(replications_, result_.replications)) {
+      gives_up_ = giving_up_like(result_, goals_);
+      return base_ = observation_of(summary_);
+    }
+    if (base_ = screen({}); shows_misses(base_)) {
+      return base_;
     }
     replications_ = std::min(3 * replications_, result_.replications);
   }
 }
 
 Observation VariantRuns::screen(const std::vector<std::string>& settings) {
-  return observe(settings, false);
+  return observe(settings, Test::kScreen);
+}
+
+Observation VariantRuns::glance(const std::vector<std::string>& settings) {
+  return observe(settings, Test::kGlance);
 }
 
 /// Empty if the fault misses the cut-over, since it then does only a harm of its own. The written
 /// fault may itself have postponed the cut-over, so a second try aims at its undisturbed time.
 Observation VariantRuns::observe_at_cut_over(const std::vector<std::string>& settings,
                                              Delay delay) {
-  Observation seen = observe(settings, false, delay);
+  Observation seen = observe(settings, Test::kScreen, delay);
   if (seen.run && !has_long_cut_over(*seen.run)) {
     const Duration late = lateness_of_cut_over(result_, *seen.run);
     if (late > 1s && late != delay.time) {
-      seen = observe(settings, false, {late, true});
+      seen = observe(settings, Test::kScreen, {late, true});
     }
   }
   return seen.run && has_long_cut_over(*seen.run) ? std::move(seen) : Observation{};
 }
 
-Observation VariantRuns::confirm(const std::vector<std::string>& settings) {
-  Observation seen = observe(settings, true);
-  for (std::size_t index = 0; index < seen.excess.size(); ++index) {
-    if (is_goal(index) && seen.run->expectations[index].verdict != Verdict::kMet) {
-      seen.excess[index] += 2;
-    }
+Observation VariantRuns::confirm_by(Test test, const std::vector<std::string>& settings) {
+  Observation seen = observe(settings, test);
+  if (!seen.run) {
+    return seen;
   }
-  for (const Delay delay : seen.run ? other_moments(settings, *seen.run) : std::vector<Delay>()) {
-    const Observation later = delay.spares_planned_changes ? observe_at_cut_over(settings, delay)
-                                                           : observe(settings, false, delay);
-    for (std::size_t index = 0; index < later.excess.size(); ++index) {
-      if (is_goal(index) && later.excess[index] > 1) {
-        seen.excess[index] = std::max(seen.excess[index], later.excess[index]);
-      }
+  const auto has = [&seen](Verdict verdict) {
+    return find_in(seen.run->expectations, verdict, &ExpectationResult::verdict) != nullptr;
+  };
+  seen.is_undecided = has(Verdict::kInconclusive) && !has(Verdict::kMissed);
+  for (std::size_t index = 0; index < seen.excess.size(); ++index) {
+    const bool is_met = seen.run->expectations[index].verdict == Verdict::kMet;
+    seen.excess[index] += is_goal(index) && !is_met ? 2 : 0;
+  }
+  const auto holds_any = [&] {
+    return std::ranges::any_of(goals_,
+                               [&seen](std::size_t goal) { return seen.excess[goal] <= 1; });
+  };
+  const auto add = [&](const Observation& other) {
+    for (const std::size_t goal : other.excess.empty() ? Experiments::Goals() : goals_) {
+      seen.excess[goal] = other.excess[goal] > 1 ? std::max(seen.excess[goal], other.excess[goal])
+                                                 : seen.excess[goal];
     }
+  };
+  const CompiledScenario before = load({});
+  const CompiledScenario after = load(settings);
+  const PlanAndRun written{before.plan, result_};
+  const PlanAndRun variant{after.plan, *seen.run};
+  for (const std::vector<std::string>& victim : other_victims(written, variant)) {
+    add(holds_any() ? screen(joined(settings, victim)) : Observation());
+  }
+  for (const Delay delay : other_moments(written, variant)) {
+    add(!holds_any()                   ? Observation()
+        : delay.spares_planned_changes ? observe_at_cut_over(settings, delay)
+                                       : observe(settings, Test::kScreen, delay));
   }
   return seen;
+}
+
+Observation VariantRuns::confirm(const std::vector<std::string>& settings) {
+  return confirm_by(Test::kConfirm, settings);
+}
+
+Observation VariantRuns::check(const std::vector<std::string>& settings) {
+  return confirm_by(Test::kCheck, settings);
 }
 
 }  // namespace napkin::planning

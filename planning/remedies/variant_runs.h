@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "planning/remedies/experiments.h"
+#include "planning/remedies/other_faults.h"
 #include "planning/trials.h"
 
 namespace napkin::planning {
@@ -36,23 +37,18 @@ class VariantRuns {
 
   /// See Bench.
   [[nodiscard]] Observation screen(const std::vector<std::string>& settings);
+  [[nodiscard]] Observation glance(const std::vector<std::string>& settings);
   [[nodiscard]] Observation confirm(const std::vector<std::string>& settings);
+  [[nodiscard]] Observation check(const std::vector<std::string>& settings);
 
   [[nodiscard]] const SearchEffort& effort() const { return effort_; }
 
   /// They name the variants that a script has ended.
   [[nodiscard]] const Notices& notices() const { return notices_; }
 
-  /// The events of running on past the written end. They do not count against the patience of the
-  /// search, which would otherwise try fewer changes in a system with slow processes.
-  [[nodiscard]] std::uint64_t later_events() const { return later_events_; }
-
  private:
-  /// It makes the timeline, the spikes, the windows of the objectives and the end of the run later.
-  struct Delay {
-    Duration time;
-    bool spares_planned_changes;
-  };
+  /// The runs of the tests of Bench.
+  enum class Test : std::uint8_t { kGlance, kScreen, kConfirm, kCheck };
 
   [[nodiscard]] bool is_goal(std::size_t objective) const;
   [[nodiscard]] std::vector<double> excess_in(const RunResult& run) const;
@@ -63,15 +59,19 @@ class VariantRuns {
   [[nodiscard]] SizedVariant sized(const std::vector<std::string>& settings,
                                    RunPurpose purpose) const;
   [[nodiscard]] bool shows_misses(const Observation& seen) const;
-  void postpone(ScenarioPlan& plan, Delay delay) const;
+  [[nodiscard]] Observation observation_of(std::shared_ptr<const RunResult> run) const;
+  [[nodiscard]] RunResult simulate(const std::vector<std::string>& settings,
+                                   SizedVariant& sized,
+                                   Test test,
+                                   Delay delay,
+                                   const GivingUp& gives_up);
   [[nodiscard]] Observation observe(const std::vector<std::string>& settings,
-                                    bool confirms,
+                                    Test test,
                                     Delay delay = {});
   [[nodiscard]] Observation observe_at_cut_over(const std::vector<std::string>& settings,
                                                 Delay delay);
-  [[nodiscard]] std::vector<Delay> other_moments(const std::vector<std::string>& settings,
-                                                 const RunResult& run) const;
-  [[nodiscard]] Duration changed_period(const std::vector<std::string>& settings) const;
+  [[nodiscard]] Observation confirm_by(Test test, const std::vector<std::string>& settings);
+  [[nodiscard]] std::int64_t events_max() const;
 
   const LoadRequest& scenario_;
   const Runner& runner_;
@@ -83,7 +83,8 @@ class VariantRuns {
   std::map<std::string, double> overloads_;   // their loads, if they cause all misses
   std::shared_ptr<const RunResult> summary_;  // of `result_`
   std::uint32_t replications_ = 1;
-  std::uint64_t later_events_ = 0;
+  Observation base_;   // the last screen of the scenario
+  GivingUp gives_up_;  // for trials like that
   SearchEffort effort_;
   Notices notices_;
 };

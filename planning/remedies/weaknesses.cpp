@@ -58,7 +58,9 @@ void find_remedies(VariantRuns& runs,
                        [&](const Remedy& one) {
                          return extra_cost_of(one, written, runs.load(one.settings()), {});
                        },
-                   .announce = announce},
+                   .announce = announce,
+                   .glance = [&runs](const auto& settings) { return runs.glance(settings); },
+                   .check = [&runs](const auto& settings) { return runs.check(settings); }},
                   runs.screen_base(),
                   missed,
                   {},
@@ -146,7 +148,6 @@ Weaknesses find_weaknesses(const LoadRequest& scenario,
   }
   found.notices = runs.notices();
   found.effort = runs.effort();
-  found.effort.events += runs.later_events();
   return found;
 }
 

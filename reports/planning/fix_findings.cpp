@@ -81,6 +81,21 @@ std::string room_text(const planning::FixReport& report) {
   return text;
 }
 
+std::string next_step_text(const planning::FixReport& report) {
+  const std::optional<planning::Remedy>& step = report.advice.next_step;
+  if (!step || !report.advice.remedies.empty()) {
+    return "";
+  }
+  const std::string cause = why_not_text(report.after_next_step, false);
+  return fmt::format("Next step: {} ({}{}) removes that cause. Still missed with it: {}.{}{}",
+                     fmt::join(step->settings(), " and "),
+                     extra_cost_text(*step, report.prices.currency()),
+                     step->extra_cost ? " a month" : "",
+                     trouble_text(report.after_next_step),
+                     cause.empty() ? "" : " ",
+                     cause);
+}
+
 Json busiest_json(const std::optional<FullPart>& part) {
   return part && !part->name.empty()
              ? Json(Json::Object{{"busy", part->busy}, {"name", part->name}})
@@ -127,6 +142,7 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   for (const planning::LostPart& part : report.advice.lost) {
     answer.say(lost_part_text(part, report.shortfall.broken ? &*report.shortfall.broken : nullptr));
   }
+  answer.say(next_step_text(report));
   answer.say(settled_text(report.settled));
   answer.add(fixes_table(report.advice.remedies, report.prices.currency()));
   for (const planning::Remedy& fix : report.advice.remedies) {
@@ -175,6 +191,9 @@ Json json_of(const planning::FixReport& report) {
                     {"cause", why_not_text(report.shortfall, false)},
                     {"incomplete_reason", report.stop_reason},
                     {"missed", trouble_text(report.shortfall)},
+                    {"next_step",
+                     report.advice.next_step && fixes.empty() ? report.advice.next_step->settings()
+                                                              : std::vector<std::string>()},
                     {"not_enough", report.advice.not_enough},
                     {"verdict", to_string(report.verdict())}},
                    "fix",

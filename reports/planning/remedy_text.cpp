@@ -83,15 +83,17 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
 
 }  // namespace
 
-std::string weakness_text(const planning::Candidate& candidate) {
+std::string present_text(const planning::Candidate& candidate) {
   if (candidate.present.empty()) {
-    return candidate.path + " is not set";
+    return "not set";
   }
-  return fmt::format(
-      "{}{} is {}",
-      candidate.path,
-      candidate.word.empty() ? "" : " (" + candidate.word + ")",
-      candidate.present.find("script: ") == std::string::npos ? candidate.present : "a script");
+  // The product's word may contain its default value, which is no longer true if the user set one.
+  const bool has_word =
+      !candidate.word.empty() && (candidate.author != planning::Candidate::Author::kUser ||
+                                  candidate.word.find(' ') == std::string::npos);
+  return (candidate.present.find("script: ") == std::string::npos ? candidate.present
+                                                                  : "a script") +
+         (has_word ? ", as " + candidate.word : "");
 }
 
 std::string drawbacks_text(const planning::Remedy& remedy) {

@@ -7,8 +7,8 @@
 
 namespace napkin::reports {
 
-/// "pool is 10", "web has no client.check".
-[[nodiscard]] std::string weakness_text(const planning::Candidate& candidate);
+/// The value before a change: "10", "not set", "10, as maxconn".
+[[nodiscard]] std::string present_text(const planning::Candidate& candidate);
 
 /// Sentences about what a remedy gives up, and what it risks; may be empty.
 [[nodiscard]] std::string drawbacks_text(const planning::Remedy& remedy);

@@ -10,6 +10,7 @@
 #include "reports/bottleneck_text.h"
 #include "reports/cause_json.h"
 #include "reports/cause_text.h"
+#include "reports/instance_text.h"
 #include "reports/notice_text.h"
 #include "reports/planning/remedy_text.h"
 #include "reports/planning/search_text.h"
@@ -23,6 +24,7 @@
 #include "sim/base/terminal_text.h"
 #include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -63,7 +65,7 @@ std::vector<const Remedy*> best_for(const Group& group, const std::vector<Remedy
     const auto is_turned = [&remedy](const ExplainedObjective* one) {
       return one->cause.objective && find_in(remedy.turned, *one->cause.objective) != nullptr;
     };
-    if (best.size() < 3 && std::ranges::all_of(group, is_turned)) {
+    if (best.size() < planning::kRemediesShown && std::ranges::all_of(group, is_turned)) {
       best.push_back(&remedy);
     }
   }
@@ -74,13 +76,32 @@ bool is_a_miss(const ExplainedObjective& one) {
   return one.is_to_mend || (one.cause.objective && one.objective.verdict == Verdict::kMissed);
 }
 
-/// A checker describes its first wrong answer in a notice. A cold start has one, too.
+/// A checker describes its first wrong answer in a notice. A cold start has one, too, as have
+/// connections that stay too long.
 bool describes(const Notice& notice, const ExplainedObjective& one) {
   if (notice.code == NoticeCode::kColdStart) {
     return notice.subject == one.objective.text;
   }
+  if (notice.code == NoticeCode::kStaleConnections) {
+    return notice.subject == one.cause.component;
+  }
   return notice.code == NoticeCode::kWrongAnswers && is_about_correctness(one.objective) &&
          notice.subject == one.objective.measure.target;
+}
+
+/// What the run shows about a miss whose victims it has not traced.
+std::vector<std::string> untraced_facts(const RunResult& result,
+                                        const ExpectationResult& objective) {
+  const OperationResult* const operation = operation_in_question(result);
+  std::vector<std::string> facts{instance_text(result)};
+  if (operation != nullptr && operation->name == objective.measure.target) {
+    facts.push_back(answer_of(result).time_spent);
+  } else if (result.bottleneck && result.bottleneck->level >= kAdvisedUse &&
+             objective.measure.target.starts_with(result.bottleneck->component)) {
+    facts.push_back(bottleneck_text(result, nullptr));
+  }
+  std::erase(facts, "");
+  return facts;
 }
 
 /// The trigger and the mechanism.
@@ -97,6 +118,8 @@ std::vector<std::string> facts_of(const RunResult& result, const ExplainedObject
     lines.push_back(cause.empty() ? "No traced request shows the cause." : cause);
   } else if (!result.overloads.empty() && one.objective.verdict != Verdict::kMissed) {
     lines.push_back(bottleneck_text(result, nullptr));
+  } else {
+    lines = joined(std::move(lines), untraced_facts(result, one.objective));
   }
   for (const bool ends_harm : {true, false}) {
     for (const CauseTrial& trial : one.trials) {
@@ -132,32 +155,50 @@ std::vector<std::string> further_causes(const planning::WhyReport& report, const
   return lines;
 }
 
-std::string fix_text(const Remedy& remedy, const Group& group) {
+/// "--set db.cores=4 (now 2; +$120 a month)"
+std::string change_text(const Remedy& remedy) {
   const double dollars = remedy.extra_cost.value_or(0);
   const std::string price = !remedy.extra_cost ? "price unknown"
                             : dollars < 0.5    ? "free"
                                                : "+" + money(dollars, {}) + " a month";
   const auto option = [](const std::string& setting) { return "--set " + shell_word(setting); };
+  const auto present = [](const Remedy::Change& one) { return present_text(one.candidate); };
+  return fmt::format("{} (now {}; {})",
+                     fmt::join(collected(remedy.settings(), option), " "),
+                     fmt::join(collected(remedy.changes, present), ", "),
+                     price);
+}
+
+std::string fix_text(const Remedy& remedy, const Group& group) {
   const auto outcome = [&remedy](const ExplainedObjective* one) {
     const ExpectationResult& now =
         remedy.confirmed.run->expectations[one->cause.objective.value_or(0)];
     return fmt::format("{} is {}", now.measure.text, judged_line(now).measured);
   };
   const std::string drawbacks = drawbacks_text(remedy);
-  return fmt::format("Fix: {} ({}). Then {}.{}{}",
-                     fmt::join(collected(remedy.settings(), option), " "),
-                     price,
+  return fmt::format("Fix: {}. Then {}.{}{}",
+                     change_text(remedy),
                      fmt::join(collected(group, outcome), ", "),
                      drawbacks.empty() ? "" : " ",
                      drawbacks);
 }
 
+std::string next_step_text(const Remedy& step) {
+  const std::string next = short_cause_text(*step.confirmed.run);
+  return fmt::format("Next step: {} removes the first cause, but is not enough.{}{}",
+                     change_text(step),
+                     next.empty() ? "" : " What remains: ",
+                     next.starts_with("Cause: ") ? next.substr(7) : next);
+}
+
 /// The likeliest keys come first.
-std::string tried_text(const planning::Weaknesses& found) {
-  constexpr std::size_t kNamedMax = 4;
-  std::vector<std::string> keys = found.not_enough;
-  keys.resize(std::min(keys.size(), kNamedMax));
-  return keys.empty() ? "" : fmt::format(", among them {}", fmt::join(keys, ", "));
+std::string in_vain_text(std::vector<std::string> keys) {
+  constexpr std::size_t kNamedMax = 5;
+  const std::size_t more = keys.size() > kNamedMax + 1 ? keys.size() - kNamedMax : 0;
+  keys.resize(keys.size() - more);
+  return fmt::format("Tried without success: {}{}.",
+                     fmt::join(keys, ", "),
+                     more == 0 ? "" : fmt::format(" and {} more of your settings", more));
 }
 
 std::string no_remedy_text(const planning::WhyReport& report, std::size_t objective) {
@@ -166,27 +207,24 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
     return "No remedy was confirmed before the search stopped.";
   }
   if (find_in(found.unconfirmed, objective) != nullptr) {
-    return "No remedy is certain: one worked with this seed, and other seeds did not confirm it.";
+    return "No remedy is certain: one worked in this run, but not with another seed, or another "
+           "moment or victim of a fault.";
   }
   if (const auto help = found.helps.find(objective);
       help != found.helps.end() && found.untried == 0) {
-    return fmt::format("None of {} changes is enough. The weakest setting: {}.",
+    return fmt::format("None of {} changes is enough. A change of {} (now {}) helps most.",
                        found.tried,
-                       weakness_text(help->second));
+                       help->second.path,
+                       present_text(help->second));
   }
   return found.untried > 0
              ? fmt::format("None of the {} likeliest changes is enough; {} others were not tried.",
                            found.tried,
                            found.untried)
-             : fmt::format(
-                   "No setting helps: napkin tried {} changes{}.", found.tried, tried_text(found));
-}
-
-/// The one whose key has most to do with what the victims have met, whatever it costs.
-const Remedy& nearest_to_cause(const std::vector<const Remedy*>& remedies) {
-  return *std::ranges::max(remedies, {}, [](const Remedy* one) {
-    return std::pair(one->effects.empty(), one->changes.front().candidate.weight);
-  });
+             : fmt::format(found.next_step
+                               ? fmt::runtime("None of {} changes is enough.")
+                               : fmt::runtime("No setting helps: napkin tried {} changes."),
+                           found.tried);
 }
 
 /// A key of the timeline means little without its event.
@@ -198,9 +236,10 @@ std::string given_name(const planning::Candidate& given) {
   return given.path + (given.word.empty() ? "" : " (" + given.word + ")");
 }
 
-/// The weakness, the givens that decide the miss, and the remedies.
-std::vector<std::string> experiments_of(const planning::WhyReport& report, const Group& group) {
-  constexpr double kLargeHarm = 0.1;  // such a remedy only hides the symptom
+/// The remedies, the settings that are none, and the givens that decide the miss.
+std::vector<std::string> experiments_of(const planning::WhyReport& report,
+                                        const Group& group,
+                                        bool is_first) {
   const ExplainedObjective& one = *group.front();
   std::vector<std::string> lines;
   if (!is_a_miss(one)) {
@@ -208,21 +247,22 @@ std::vector<std::string> experiments_of(const planning::WhyReport& report, const
   }
   const std::size_t objective = one.cause.objective.value_or(0);
   const std::vector<const Remedy*> remedies = best_for(group, report.weaknesses.remedies);
-  const auto weakness = [](const Remedy::Change& change) {
-    return weakness_text(change.candidate);
-  };
   if (const auto* const lost =
           find_in(report.weaknesses.lost, one.cause.component, &planning::LostPart::component)) {
     lines.push_back(lost_part_text(*lost, &one.objective));
   }
   if (remedies.empty()) {
     lines.push_back(no_remedy_text(report, objective));
-  } else if (const Remedy& nearest = nearest_to_cause(remedies); nearest.harm() < kLargeHarm) {
-    lines.push_back(fmt::format("Weak setting: {}.",
-                                fmt::join(collected(nearest.changes, weakness), ", and ")));
   }
   for (const Remedy* const remedy : remedies) {
     lines.push_back(fix_text(*remedy, group));
+  }
+  const planning::Weaknesses& found = report.weaknesses;
+  if (found.next_step && remedies.empty()) {
+    lines.push_back(next_step_text(*found.next_step));
+  }
+  if (!found.written_in_vain.empty() && is_first) {
+    lines.push_back(in_vain_text(found.written_in_vain));
   }
   const auto given = [](const Remedy* remedy) {
     const Remedy::Change& change = remedy->changes.front();
@@ -270,16 +310,25 @@ std::string heading_of(const planning::WhyReport& report, const ExplainedObjecti
                      word,
                      one.objective.text,
                      measured_text(one.objective),
-                     report.written ? " in the longer run"
+                     !report.longer.empty() ? " in the longer run"
                      : one.is_to_mend && one.objective.verdict != Verdict::kMissed ? " so far"
                                                                                    : "");
 }
 
-/// Objectives with the same best remedy share their explanation.
+/// Objectives with the same best remedy share their explanation, as do misses without one that have
+/// the same cause.
 std::vector<Group> groups_of(const planning::WhyReport& report) {
-  const auto key_of = [&report](const ExplainedObjective* one) {
-    const std::vector<const Remedy*> remedies = best_for({one}, report.weaknesses.remedies);
-    return remedies.empty() ? static_cast<const void*>(one) : remedies.front();
+  const auto key_of = [&report](const ExplainedObjective* one) -> const void* {
+    if (const auto remedies = best_for({one}, report.weaknesses.remedies); !remedies.empty()) {
+      return remedies.front();
+    }
+    const auto is_alike = [&](const ExplainedObjective& other) {
+      return is_a_miss(*one) && is_a_miss(other) && one->cause.kind != CauseKind::kUnsure &&
+             other.cause.kind == one->cause.kind && other.cause.component == one->cause.component &&
+             other.cause.event == one->cause.event;
+    };
+    const auto first = std::ranges::find_if(report.explained, is_alike);
+    return first == report.explained.end() ? one : &*first;
   };
   std::vector<Group> groups;
   for (const ExplainedObjective& one : report.explained) {
@@ -308,18 +357,23 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
   const bool is_untested = std::ranges::any_of(
       asked.expectations, [](const ExpectationResult& one) { return one.invalid.has_value(); });
   const bool is_refused = is_untested || std::ranges::any_of(report.explained, is_a_miss);
-  if (is_refused && !report.explained.empty() &&
+  if (is_refused && !report.explained.empty() && report.assumed.empty() &&
       verdict_of(asked, Standard::kCheck) == Verdict::kInconclusive) {
     const Answer answer = answer_of(asked);
     say(fmt::format("{} {}", answer.word, answer.headline));
   }
-  for (const auto& group : groups_of(report)) {
+  if (!report.assumed.empty()) {
+    say("The scenario has no objectives, so napkin assumes that under 1% of the requests may "
+        "fail.");
+  }
+  const std::vector<Group> groups = groups_of(report);
+  for (const Group& group : groups) {
     text += text.empty() ? "" : "\n";
     std::ranges::for_each(
         collected(group, [&](const auto* one) { return heading_of(report, *one); }), say);
     list(facts_of(report.result, *group.front()));
     list(further_causes(report, group));
-    list(experiments_of(report, group));
+    list(experiments_of(report, group, &group == &groups.front()));
   }
   const bool has_cliffs =
       report.weaknesses.tried > 0 && std::ranges::none_of(report.explained, is_a_miss);
@@ -381,6 +435,9 @@ Json why_json(const planning::WhyReport& report) {
                       {"events_to_first", found.events_to_first},
                       {"events_of_verdict", report.asked().events},
                       {"longer_run", report.longer},
+                      {"assumed_objectives", report.assumed},
+                      {"next_step", found.next_step ? remedy_json(*found.next_step) : Json()},
+                      {"not_enough", found.written_in_vain},
                       {"explained", collected(report.explained, explained)},
                       {"notices", notices_json(report.asked().notices)},
                       {"schema_version", 1},

@@ -83,6 +83,8 @@ class OperationRecorder {
 
   [[nodiscard]] std::vector<Victim> victims() const;
 
+  [[nodiscard]] const VictimSample& victim_sample() const { return victims_; }
+
   /// The calendar has jumped. The other arguments are the outcomes that are estimated for that
   /// time.
   void skip(const Jump& jump, const Tally& tally, const Histogram& latency);

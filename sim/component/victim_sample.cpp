@@ -81,6 +81,14 @@ void VictimSample::keep(std::uint32_t trace, const CriticalPath& path) {
   }
 }
 
+void VictimSample::add_counts(std::vector<std::int64_t>& by_objective) const {
+  for (const Sample& sample : samples_) {
+    if (sample.rule.objective) {
+      by_objective.at(*sample.rule.objective) += sample.victims;
+    }
+  }
+}
+
 void VictimSample::clear() {
   for (Sample& sample : samples_) {
     sample = {.rule = sample.rule};
@@ -99,7 +107,8 @@ std::vector<Victim> VictimSample::victims(const std::string& operation,
                       .time = stop.time,
                       .is_decisive = stop.is_decisive,
                       .holdup = stop.holdup == nullptr ? Holdup::Kind::kUnknown : stop.holdup->kind,
-                      .resource = std::string(stop.holdup == nullptr ? "" : stop.holdup->resource)};
+                      .resource = std::string(stop.holdup == nullptr ? "" : stop.holdup->resource),
+                      .found_nothing = stop.call.status == Status::kNotFound};
   };
   std::vector<Victim> all;
   for (const Sample& sample : samples_) {

@@ -34,6 +34,9 @@ class VictimSample {
   /// Requires: `count` has just returned true for this request.
   void keep(std::uint32_t trace, const CriticalPath& path);
 
+  /// Adds the victims so far, also those that are not kept.
+  void add_counts(std::vector<std::int64_t>& by_objective) const;
+
   /// Forgets the requests, and keeps the rules.
   void clear();
 

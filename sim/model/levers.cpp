@@ -13,6 +13,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/model/lever_moves.h"
 #include "sim/model/text_position.h"
 #include "sim/scenario/library.h"
 #include "sim/spec/part_owner.h"
@@ -34,25 +35,6 @@ double nearest_round_value(double value) {
   }
   return decade *
          std::ranges::min(kRound, {}, [&](double one) { return std::abs(one * decade - value); });
-}
-
-bool has_a_unit(QuantityKind kind) {
-  return kind == QuantityKind::kDuration || kind == QuantityKind::kRate ||
-         kind == QuantityKind::kBytes;
-}
-
-std::vector<LeverMove> moves_of(const KeyInfo& key) {
-  std::vector<LeverMove> moves = key.moves;
-  if (key.key_class.value_or(KeyClass::kGiven) == KeyClass::kGiven && moves.empty() &&
-      has_a_unit(key.value.unit)) {
-    moves.push_back({.way = Way::kLess});
-  }
-  for (const Way way : {Way::kMore, Way::kLess}) {
-    if (key.key_class == KeyClass::kSetting && find_in(moves, way, &LeverMove::way) == nullptr) {
-      moves.push_back({.way = way, .is_declared = false});
-    }
-  }
-  return moves;
 }
 
 std::optional<Bound> usual_bound(std::string_view text,
@@ -213,21 +195,26 @@ class LeverFinder {
                 .unit = info.unit,
                 .lower = usual_bound(key.usual_least, info.unit, info.lower),
                 .upper = usual_bound(key.usual_most, info.unit, info.upper),
-                .moves = moves_of(key),
+                .moves = moves_from(key, value, has_map),
                 .key_class = key.key_class.value_or(KeyClass::kGiven)};
     const ProductValue* const own = value_of_product(spot.declared);
     if (own != nullptr && !own->range.empty()) {
       lever.lower = usual_bound(own->range.front(), info.unit, lever.lower);
       lever.upper = usual_bound(own->range.back(), info.unit, lever.upper);
     }
+    lever.is_word = is_word_for_number(key, value);
+    lever.is_written =
+        lever.origin == Origin::kProduct
+            ? find_in(product_.settings, value.mark().file(), &OwnSetting::name) != nullptr
+            : lever.origin != Origin::kDefault;
+    // Whether a product can behave otherwise is known only if it has a name for the setting.
+    const bool is_nature =
+        !product_.values.empty() && !lever.is_written && (own == nullptr || own->setting.empty());
     std::erase_if(lever.moves, [&](const LeverMove& move) {
-      if (move.way == Way::kAdd || !value) {
-        return move.way != Way::kAdd || value || !(has_map || move.creates_map);
-      }
-      return (!move.from.empty() && !is_among(value.text(), move.from)) ||
-             (move.way == Way::kTo ? move.value == value.text()
-                                   : info.element || info.type == ValueType::kObject ||
-                                         (lever.scaled(2).empty() && lever.scaled(0.5).empty()));
+      const bool is_scaled = move.way == Way::kMore || move.way == Way::kLess;
+      return is_scaled && value && !lever.is_word
+                 ? lever.scaled(2).empty() && lever.scaled(0.5).empty()
+                 : is_nature && !move.is_declared;
     });
     if (!lever.moves.empty() && find_in(component_.fixed_keys, spot.key) == nullptr) {
       const std::optional<LoadShape>& load = component_.profile().load;
@@ -340,7 +327,8 @@ void add_zones(const Node& root, std::vector<Lever>& found) {
                                   .value = "3",
                                   .signs = "fault",
                                   .risk = "more traffic crosses zones"}},
-                       .key_class = KeyClass::kSetting});
+                       .key_class = KeyClass::kSetting,
+                       .is_written = true});
     }
   }
 }

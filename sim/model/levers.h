@@ -1,5 +1,5 @@
 // The keys of a system that an experiment can change: written ones, those of products, defaults,
-// and protections that are absent.
+// and settings that are absent.
 #pragma once
 
 #include <optional>
@@ -19,12 +19,14 @@ struct Lever {
   std::string word{};       ///< the product's own name for it; may be empty
   std::string callee{};     ///< of the call that it belongs to, as written; may be empty
   Origin origin = Origin::kDefault;
-  Node value{};  ///< absent for a protection that the system lacks
+  Node value{};  ///< absent for a setting without a default
   QuantityKind unit = QuantityKind::kNumber;
   std::optional<Bound> lower{};
   std::optional<Bound> upper{};
   std::vector<LeverMove> moves{};  ///< those that fit its value; at least one
   KeyClass key_class = KeyClass::kGiven;
+  bool is_word = false;     ///< such as `never` or `p99`, in the place of a number
+  bool is_written = false;  ///< by the user, also under the product's own name
 
   /// What a user would write before the `=` of `--set`.
   [[nodiscard]] const std::string& name() const { return parameter.empty() ? key : parameter; }

@@ -45,6 +45,9 @@ class Guard final : public World::Watch {
   bool is_stuck(Region& region, Time limit) override;
   [[nodiscard]] const std::atomic<bool>& alarm() const override;
 
+  /// Records that the caller ends the run between two steps.
+  void interrupt() { stop_ = Stop{}; }
+
   [[nodiscard]] const std::optional<Stop>& stop() const { return stop_; }
 
  private:

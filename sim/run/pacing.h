@@ -3,8 +3,10 @@
 // pauses.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
+#include <vector>
 
 #include "sim/kernel/time.h"
 #include "sim/measure/expectation.h"
@@ -25,5 +27,9 @@ struct Pacing {
   /// True for a measure that covers all stretches, such as the lost writes. May be empty.
   std::function<bool(const Measure&)> is_total{};
 };
+
+/// Gets the date, and for each objective the victims since the warm-up. If it returns true, the run
+/// ends as if it were interrupted.
+using GivingUp = std::function<bool(Time now, const std::vector<std::int64_t>& victims)>;
 
 }  // namespace napkin

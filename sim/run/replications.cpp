@@ -63,7 +63,8 @@ RunResult Replications::run_one(std::uint32_t number, int threads) {
                          .threads = records ? 1 : threads,
                          .replay = options_.replay && number == 0,
                          .pacing = pacing.next_pause ? &pacing : nullptr,
-                         .jumps = options_.jumps});
+                         .jumps = options_.jumps,
+                         .gives_up = number == 0 ? options_.gives_up : GivingUp()});
   if (records) {
     recorder.observe(simulation.world(), simulation.components());
   }

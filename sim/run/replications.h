@@ -45,6 +45,7 @@ class Replications {
     /// Of the first replication; the others pause at the same times. May be null.
     const Pacing* pacing = nullptr;
     JumpPolicy jumps{};
+    GivingUp gives_up{};  ///< for the first replication; may be empty
   };
 
   /// `plan` must outlive it, and be without mistakes.

@@ -316,7 +316,7 @@ bool Simulation::run_until(Time limit) {
     const bool goes_on =
         replay_ ? replay_->run_until(next, *guard_) : world_.run_until(next, *guard_);
     pending_max_ = std::max(pending_max_, world_.pending());
-    if (!goes_on) {
+    if (!goes_on || gives_up()) {
       return false;
     }
     const bool was_long = world_.events() - events_before > kEventsPerStep;
@@ -329,6 +329,16 @@ bool Simulation::run_until(Time limit) {
     }
   }
   return !pilots_.outcome;
+}
+
+/// It is asked between steps, where the counts do not depend on the number of threads.
+bool Simulation::gives_up() {
+  if (!options_.gives_up || measured_from_ < warm_up_ ||
+      !options_.gives_up(world_.date(), count_victims(plan_, components_))) {
+    return false;
+  }
+  guard_->interrupt();
+  return true;
 }
 
 /// Takes the readings and makes the decisions that are due now.

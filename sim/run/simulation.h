@@ -53,6 +53,7 @@ class Simulation {
     /// Null for a run without pauses. Requires: no replay.
     const Pacing* pacing = nullptr;
     JumpPolicy jumps{};
+    GivingUp gives_up{};  ///< may be empty
   };
 
   /// `plan` must outlive the simulation, and be without mistakes.
@@ -89,6 +90,7 @@ class Simulation {
   bool go_on_to(Time end);
   bool run_until(Time limit);
   void attend();
+  [[nodiscard]] bool gives_up();
   void start_skipper_if_costly();
   [[nodiscard]] bool would_recover();
 

@@ -213,6 +213,7 @@ RunResult run_replications(const ScenarioPlan& plan,
   const RunKeys& keys = plan.keys.run;
   Replications::Options chosen = options;
   chosen.pacing = steering.pacing;
+  chosen.gives_up = steering.gives_up;
   WarmUp warm_up;
   if (keys.warm_up.automatic) {
     RunResult pilot = run_pilot(plan, options);

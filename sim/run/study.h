@@ -40,6 +40,7 @@ struct Steering {
   /// A caller that repeats a study with more replications keeps the later course here, because that
   /// depends only on the first one. May be null.
   std::shared_ptr<const LaterCourse>* later_course = nullptr;
+  GivingUp gives_up{};  ///< the first replication asks it a few hundred times; may be empty
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

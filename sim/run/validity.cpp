@@ -212,6 +212,12 @@ void note_unconnected_targets(const ScenarioPlan& plan, RunResult& result) {
       called.insert(graph.operations()[callee.operation].part->path);
     }
   }
+  // A part that nothing calls may still call others, as a push service does for each handshake.
+  for (const ComponentResult& component : result.components) {
+    for (const Sender& sender : component.senders) {
+      targets.erase(sender.component);
+    }
+  }
   for (const ScenarioPlan::Part& part : plan.parts) {
     const Profile& profile = part.plan.profile;
     if (targets.contains(part.name) && !called.contains(part.path) &&

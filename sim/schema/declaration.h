@@ -59,13 +59,15 @@ class KeyBuilder final {
   KeyBuilder& lumps(Lumping lumping);
 
   /// The class of the key, see KeyClass. Each one drops the moves so far. A given is tried smaller
-  /// if it is a time, a rate or a size, a capacity larger, and a setting in both directions.
+  /// if it is a time, a rate or a size, a capacity larger, and a setting with each value of its
+  /// type.
   KeyBuilder& given();
   KeyBuilder& design();
   KeyBuilder& capacity(const char* signs = "");
   KeyBuilder& setting();
 
-  /// The changes that are worth a run, see LeverMove. The texts must be literals.
+  /// The changes that are worth an early run, and their risks; see LeverMove. The texts must be
+  /// literals.
   KeyBuilder& more(const char* signs = "", const char* risk = "");
   KeyBuilder& less(const char* signs = "", const char* risk = "");
   KeyBuilder& to(const char* value, const char* signs = "", const char* risk = "");
@@ -76,6 +78,12 @@ class KeyBuilder final {
   KeyBuilder& from(const char* values);
   KeyBuilder& even_without_map();
   KeyBuilder& guards(Danger danger, std::int64_t copies_min = 1);
+
+  /// These words of a setting say what the system is, so no experiment takes or leaves them.
+  KeyBuilder& structural(const char* words);
+
+  /// Words of a setting by their guarantee, the weakest first. A weaker one has the `risk`.
+  KeyBuilder& ranked(const char* words, const char* risk);
 
   /// Advice stays within the range in which an operator would set it. "" leaves a side open.
   KeyBuilder& usual(const char* least, const char* most);

@@ -9,6 +9,7 @@ KeyBuilder& KeyBuilder::classify(KeyClass key_class) {
   key_.key_class = key_class;
   key_.moves.clear();
   key_.usual_least = key_.usual_most = "";
+  key_.structural_words = key_.ranked_words = key_.risk_of_weaker = "";
   return *this;
 }
 
@@ -73,6 +74,17 @@ KeyBuilder& KeyBuilder::guards(Danger danger, std::int64_t copies_min) {
 
 KeyBuilder& KeyBuilder::even_without_map() {
   last_move().creates_map = true;
+  return *this;
+}
+
+KeyBuilder& KeyBuilder::structural(const char* words) {
+  key_.structural_words = words;
+  return *this;
+}
+
+KeyBuilder& KeyBuilder::ranked(const char* words, const char* risk) {
+  key_.ranked_words = words;
+  key_.risk_of_weaker = risk;
   return *this;
 }
 

@@ -22,7 +22,7 @@ enum class Danger : std::uint8_t {
   kRepeatedLoads,  ///< a cache asks its store for the same key many times at once
 };
 
-/// A change of a key that is worth a run. Its texts are string literals.
+/// A change of a key that is worth a run. Its texts live as long as the program.
 struct LeverMove {
   enum class Way : std::uint8_t { kMore, kLess, kTo, kAdd };
 
@@ -35,7 +35,7 @@ struct LeverMove {
   std::string_view from{};   ///< the present values for which it is meant; empty: all
   bool weakens = false;      ///< a guarantee, so the risk is certain
   bool creates_map = false;  ///< it is also added if the map of its key is absent
-  bool is_declared = true;   ///< false for the other direction of a setting
+  bool is_declared = true;   ///< false: it follows from the type of a setting
   Danger guards = Danger::kNone;
   std::int64_t copies_min = 1;  ///< of the data; with fewer, it does not guard
 };

@@ -157,6 +157,9 @@ struct KeyInfo {
   std::vector<LeverMove> moves{};
   std::string_view usual_least{};  ///< that an operator would set; empty: only its bound limits it
   std::string_view usual_most{};
+  std::string_view structural_words{};  ///< choices that no experiment takes or leaves
+  std::string_view ranked_words{};      ///< choices by their guarantee, the weakest first
+  std::string_view risk_of_weaker{};
   std::optional<Lumping> lumps{};  ///< as declared, see `lumping_of`
 
   /// The key in a map of a scenario, under its present or its old name; null if it is missing.

@@ -37,6 +37,7 @@ struct VictimStop {
   bool is_decisive = true;  ///< false: the request failed, and this time had no part in that
   Holdup::Kind holdup = Holdup::Kind::kUnknown;
   std::string resource{};  ///< for which it waited, or that refused it; empty if none was recorded
+  bool found_nothing = false;  ///< the answer was "not found"
 
   friend bool operator==(const VictimStop&, const VictimStop&) = default;
 };
@@ -133,7 +134,10 @@ struct Cause {
   std::vector<CauseKey> keys{};        ///< the most direct one first
   std::optional<Holdup::Kind> rule{};  ///< the decision or the policy that has these keys
   std::optional<double>
-      use_of_others{};          ///< of its fellow instances, if a balancer loads it unevenly
+      use_of_others{};         ///< of its fellow instances, if a balancer loads it unevenly
+  std::string missed_cache{};  ///< that most victims had asked in vain before; may be empty
+  /// What a median request spends as the victims do at `stop`; nothing unless it is much faster.
+  std::optional<std::chrono::nanoseconds> usual_time{};
   std::vector<Cause> others{};  ///< with a smaller share; for kUnsure the suspects
 
   friend bool operator==(const Cause&, const Cause&) = default;

@@ -3,7 +3,7 @@
 A NAME is a question (ads-max), a system (ads), or a kind of question (max). Events and answers are the same on every
 machine. An answer is LATE if its first run or its confirmation needs more events than the goal. It is WRONG if it is
 undecided, reports no events, or is too far from the planted limit. Both fail the benchmark.
-The events of `why` count from its verdict to its first confirmed remedy.
+The events of `why` count from its verdict to its first confirmed remedy; to its end, it may need 30M.
 The percentage after a load is its distance from the planted limit.
 The NAME theory prints the arithmetic behind the limits on latency instead.
 """
@@ -19,6 +19,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 FIRST_EVENTS_MAX = 3e6
+WHY_EVENTS_MAX = 30e6
 # --max confirms no higher utilisation. This allowance was added after the first results; `latency` has none.
 BUSY_MOST = 0.95
 
@@ -106,8 +107,11 @@ def judge(napkin: pathlib.Path, name: str) -> bool:
     load, limit = report.get("load"), question.limit
     is_right = ended.returncode in (0, 1) and (not limit or abs((load or 0) / (limit.share * limit.load) - 1) <= 0.05)
     is_in_time = events <= question.events_max and first <= FIRST_EVENTS_MAX
+    is_in_time &= question.command != "why" or report["events"] <= WHY_EVENTS_MAX
     word = "WRONG" if not is_right or not events else "met" if is_in_time else "LATE"
     answer = f"{load:,.0f}/s" if load else " ".join(report["fixes"][0]["settings"]) if report.get("fixes") else ""
+    if question.command == "why":
+        answer = f"{report['events']:,} to its end"
     if load and limit:
         answer += f", {load / limit.load - 1:+.1%} from {limit.load:,.0f}/s"
     print(f"{word:7}{name:17}{first:12,}{events:13,}{question.events_max:12,.0f}{ended.returncode:7}  {answer}",

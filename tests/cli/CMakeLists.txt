@@ -155,6 +155,8 @@ add_test(NAME Products.SettingsOfStoresHaveTheirEffects
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/store_effects.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.AdvisesWhatAnEngineerWould
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/advice.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(CommandLine.RemediesTryWhatTheUserWrote
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/remedies.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.HaveTheUsualProtections
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Kinds.WarnOfTheirGaps

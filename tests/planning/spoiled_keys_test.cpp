@@ -17,9 +17,13 @@
 
 #include "planning/cost/bill.h"
 #include "planning/remedies/confirmation.h"
+#include "planning/remedies/key_values.h"
+#include "planning/remedies/lost_trials.h"
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/declared_keys.h"
+#include "sim/model/lever_moves.h"
 #include "sim/model/levers.h"
 #include "sim/random/random.h"
 #include "sim/spec/part_owner.h"
@@ -230,6 +234,95 @@ TEST(SpoiledKeys, ASpoiledGivenIsACauseAndNoAdvice) {
       }
     }
   }
+}
+
+/// The forms in which a scenario can have a key; an absent node stands for its absence.
+std::vector<Node> forms_of(const KeyInfo& key) {
+  const ValueType type = key.value.type;
+  std::vector<Node> forms;
+  for (const std::string& word : type == ValueType::kBoolean
+                                     ? std::vector<std::string>{"true", "false"}
+                                     : key.value.choices) {
+    if (!is_among(word, key.structural_words)) {
+      forms.push_back(Node::scalar(word, {}));
+    }
+  }
+  if (type == ValueType::kObject) {
+    forms.push_back(Node::map({}, {}));
+  } else if (type != ValueType::kBoolean && type != ValueType::kChoice) {
+    forms.push_back(Node::scalar(
+        format_quantity(key.value.unit, key.value.unit == QuantityKind::kRatio ? 0.25 : 4000), {}));
+  }
+  // A free-form value has no type to take a first value from, and a probe needs its own keys.
+  const bool needs_more = type == ValueType::kNode ||
+                          (type == ValueType::kObject &&
+                           std::ranges::any_of(key.value.nested().keys, &KeyInfo::required));
+  if (key.key_class == KeyClass::kSetting && !key.required && !key.default_text && !needs_more) {
+    forms.emplace_back();
+  }
+  return forms;
+}
+
+TEST(SpoiledKeys, EachSettingCanBeChangedFromEachOfItsForms) {
+  std::size_t count = 0;
+  for_each_declared_key([&count](const std::string& path, const KeyInfo& key) {
+    if (key.key_class != KeyClass::kSetting && key.key_class != KeyClass::kCapacity) {
+      return;
+    }
+    for (const Node& value : forms_of(key)) {
+      const Lever lever{.key = path,
+                        .value = value,
+                        .unit = key.value.unit,
+                        .key_class = *key.key_class,
+                        .is_word = is_word_for_number(key, value)};
+      const auto has_values = [&lever](const LeverMove& move) {
+        return !candidates_of(lever, move, {10ms, 60s}).empty();
+      };
+      EXPECT_TRUE(std::ranges::any_of(moves_from(key, value, true), has_values))
+          << path << ": " << lever.text();
+      ++count;
+    }
+  });
+  EXPECT_GT(count, 1000U);
+}
+
+TEST(SpoiledKeys, OnlyAWeakerWordGivesUpAGuarantee) {
+  KeyInfo key{.name = "acknowledge",
+              .value = {.type = ValueType::kChoice, .choices = {"all", "leader", "none", "raft"}},
+              .key_class = KeyClass::kSetting,
+              .structural_words = "raft",
+              .ranked_words = "none leader all"};
+  const auto moves = [&key](const char* present) {
+    return collected(moves_from(key, Node::scalar(present, {}), true), [](const LeverMove& one) {
+      return std::string(one.value) + (one.weakens ? "!" : "");
+    });
+  };
+  EXPECT_EQ(moves("leader"), (std::vector<std::string>{"all", "none!"}));
+  EXPECT_EQ(moves("all"), (std::vector<std::string>{"leader!", "none!"}));
+  EXPECT_EQ(moves("raft"), std::vector<std::string>());
+}
+
+TEST(LostTrials, EndOnlyWhenTheMissIsCertainAndNothingIsGained) {
+  const std::string text = R"(
+napkin: 1
+name: Half fail
+components:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: web.get}
+  web: {kind: service, on: {get: [{branch: [{share: 50%, steps: [{fail: unavailable}]}, {share: 50%}]}]}}
+run: {duration: 100s, warm_up: 0s}
+expect: [error_rate(get) < 5%]
+)";
+  const CompiledScenario scenario = compile_scenario(
+      {.file = "half.yaml", .source = std::make_shared<Source>(Source{"half.yaml", text})});
+  const RunResult base = run_study(scenario.plan, {});
+  const GivingUp gives_up = giving_up_like(base, {0});
+  ASSERT_TRUE(gives_up);
+  EXPECT_FALSE(gives_up(5s, {500}));    // the objective allows so many
+  EXPECT_FALSE(gives_up(80s, {1000}));  // it misses, but a larger step may do
+  const RunResult cut = run_study(scenario.plan, {}, {}, {.gives_up = gives_up});
+  EXPECT_FALSE(cut.complete);
+  EXPECT_GT(cut.duration, 10s);
+  EXPECT_LT(cut.events, base.events / 3);
 }
 
 TEST(SpoiledKeys, EachPlainKeyDeclaresItsClass) {

@@ -42,7 +42,8 @@ void declare_expiry(Declaration<CacheMemoryKeys>& keys) {
       .formerly("renew")
       .otherwise("false")
       .help("with ttl: each read restarts the time to live")
-      .design();
+      .setting()
+      .ranked("true false", "a popular object never expires");
 }
 
 }  // namespace

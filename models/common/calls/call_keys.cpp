@@ -169,7 +169,7 @@ void declare(Declaration<BreakerKeys>& keys) {
       .help(
           "who has a breaker: each calling instance, each instance for each server that it calls, "
           "all instances together, or each key")
-      .design();
+      .setting();
 }
 
 void declare(Declaration<ThrottleKeys>& keys) {
@@ -202,7 +202,7 @@ void declare(Declaration<PolicyKeys>& keys) {
   keys.boolean("tied", &PolicyKeys::tied)
       .otherwise("false")
       .help("with hedge_after: the first server to begin stops the other")
-      .design();
+      .setting();
   keys.object("breaker", &PolicyKeys::breaker)
       .help("stop calling a target that keeps failing")
       .setting()

@@ -41,6 +41,8 @@ Task<Reply> SplitWrites::Receiver::handle(const Request& request, Packet&) {
 
 namespace {
 
+constexpr Holdup kByDelayedAck{Holdup::Kind::kResource, "delayed_ack"};
+
 /// Takes the bytes of the first flight off `request`; returns how long their acknowledgement is
 /// delayed. Nothing if no byte has to wait for it.
 std::optional<Duration> take_first_flight(Request& request, const TcpKeys& keys) {
@@ -70,7 +72,7 @@ Task<Reply> SplitWrites::begin(Request& request, Endpoint& server, Time end) {
              .deadline = end});
   call.blame_no_one();
   const Reply reply = co_await call;
-  host_.note(request.trace, TimeCause::kNetwork, since);
+  host_.note(request.trace, kByDelayedAck, since);
   co_return reply;
 }
 
@@ -86,7 +88,7 @@ Task<Reply> SplitWrites::begin(Request& request, const Region& region, Time end)
   const Time acknowledged =
       add_saturating(add_saturating(since, there), add_saturating(back, *delay));
   co_await host_.sleep(std::min(acknowledged, end) - since);
-  host_.note(request.trace, TimeCause::kNetwork, since);
+  host_.note(request.trace, kByDelayedAck, since);
   co_return Reply{};
 }
 

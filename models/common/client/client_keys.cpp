@@ -44,7 +44,7 @@ void declare_calls(Declaration<ClientKeys>& keys) {
       .to("null", "timeouts", "a short fault reaches the users");
   keys.boolean("cancels", &ClientKeys::cancels)
       .help("a step ends its call when its own caller gives up; default: false")
-      .design();
+      .setting();
   keys.duration("linger", &ClientKeys::linger)
       .help("how long a call waits for further ones, which then leave with it; default: 0s")
       .setting()
@@ -60,7 +60,8 @@ void declare_choice(Declaration<ClientKeys>& keys) {
       .help(
           "of a service, a balancer or a key_value: how the next server is chosen; default: "
           "round_robin, for users and in a key_value random")
-      .design();
+      .setting()
+      .structural("by_number");
   keys.choice<Learns>("learns",
                       &ClientKeys::learns,
                       {{"registry", Learns::kFromRegistry},
@@ -71,7 +72,7 @@ void declare_choice(Declaration<ClientKeys>& keys) {
           "of a service: when the list of replicas is renewed; registry, the default: learns_after "
           "after each change; period: once in each learns_after; failure: after a call without an "
           "answer; closed: when a connection ends, as with gRPC, unless learns_after is given")
-      .design();
+      .setting();
   keys.duration("learns_after", &ClientKeys::learns_after)
       .help("that time; default: 0s")
       .setting()
@@ -83,7 +84,7 @@ void declare_choice(Declaration<ClientKeys>& keys) {
       .help(
           "of a store with raft: the server that gets the requests; follower: one that forwards "
           "them, and holds them during an election; any: all in turn; default: primary")
-      .design();
+      .setting();
   keys.count("views", &ClientKeys::views)
       .at_least(1)
       .at_most(100)
@@ -95,7 +96,7 @@ void declare_failures(Declaration<ClientKeys>& keys) {
   using Probing = ClientKeys::Probing;
   keys.boolean("next_server", &ClientKeys::next_server)
       .help("a request that a server refuses or redirects goes to the next one; default: true")
-      .design();
+      .setting();
   keys.duration("connect_timeout", &ClientKeys::connect_timeout)
       .more_than("0s")
       .help(
@@ -109,7 +110,7 @@ void declare_failures(Declaration<ClientKeys>& keys) {
       .help(
           "with connect_timeout: connections stay open, so a request needs no round trip first; "
           "default: false")
-      .design();
+      .setting();
   keys.go_with({"keep_alive"}, {"connect_timeout"});
   keys.duration("eject_for", &ClientKeys::eject_for)
       .role(KeyRole::kAvoidance)
@@ -146,7 +147,7 @@ void declare_failures(Declaration<ClientKeys>& keys) {
       .help(
           "how an ejected server returns; background, the default: when it answers a probe; "
           "requests: after eject_for, even if it is dead")
-      .design();
+      .setting();
   keys.object("check", &ClientKeys::check)
       .help("health checks of each server; default: none")
       .setting()

@@ -37,7 +37,7 @@ void declare_connection_reuse(Declaration<ConnectionKeys>& keys) {
       .help(
           "true: max connections stay open and calls share them, as with gRPC; each stays with its "
           "instance; default: false")
-      .design();
+      .setting();
   keys.duration("max_age", &ConnectionKeys::max_age)
       .role(KeyRole::kPeriod)
       .at_least("1ms")
@@ -56,7 +56,7 @@ void declare_connection_reuse(Declaration<ConnectionKeys>& keys) {
       .help(
           "of a database or a structure: the part of it that has a pool of this size; default: "
           "component")
-      .design();
+      .setting();
 }
 
 }  // namespace

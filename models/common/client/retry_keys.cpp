@@ -50,7 +50,7 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
                         {"exponential", Backoff::kExponential}})
       .otherwise("exponential")
       .help("how the wait grows from one retry to the next")
-      .design();
+      .setting();
   keys.choice<Jitter>("jitter",
                       &RetrySchedule::Options::jitter,
                       {{"none", Jitter::kNone},
@@ -126,7 +126,7 @@ void declare(Declaration<RetryKeys>& keys) {
       .otherwise("instance")
       .acts_with("budget")
       .help("who has a budget: each calling instance, all of them together, or each key")
-      .design();
+      .setting();
 }
 
 }  // namespace napkin::components

@@ -41,15 +41,15 @@ void declare(Declaration<EjectKeys>& keys) {
       .help(
           "in_a_row: each success resets the count; recent: only a success at least eject_for "
           "after the last failure does, and each failure prolongs an ejection")
-      .design();
+      .setting();
   keys.boolean("trial", &EjectKeys::trial)
       .otherwise("false")
       .help("after an ejection, one request in each eject_for goes there until one succeeds")
-      .design();
+      .setting();
   keys.boolean("single", &EjectKeys::single)
       .otherwise("true")
       .help("also eject an instance that is the only one of its component")
-      .design();
+      .setting();
   keys.ratio("at_most", &EjectKeys::at_most)
       .more_than("0%")
       .otherwise("100%")
@@ -66,7 +66,7 @@ void declare(Declaration<EjectKeys>& keys) {
       .otherwise("up")
       .help(
           "at_most to whole instances; down: 10% of fewer than ten is none; down_to_one: it is one")
-      .design();
+      .setting();
   keys.duration("longest", &EjectKeys::longest)
       .more_than("0s")
       .help("each further ejection lasts one eject_for longer, up to this time; default: none does")

@@ -53,6 +53,7 @@ void declare(Declaration<RollingRestartKeys>& keys) {
           "of a store or a cache; data: the next server stops when all others have caught up; "
           "start: when they have started, as behind a readiness probe that knows no lag")
       .setting()
+      .ranked("start data", "a roll may stop the last copy that has all data")
       .to("data", "fault", "the roll takes longer");
 }
 

@@ -94,7 +94,8 @@ void declare_fail_over(Declaration<ReplicationKeys>& keys) {
       .help(
           "a primary that returns without its data before a failover; replaced: a replica is "
           "promoted at once; stays: the replicas drop their data")
-      .design();
+      .setting()
+      .ranked("stays replaced", "an empty primary can erase its replicas");
   keys.boolean("needs_all_shards", &Keys::needs_all_shards)
       .otherwise("false")
       .help(
@@ -248,13 +249,15 @@ void declare_planned_changes(Declaration<ReplicationKeys>& keys) {
       .help(
           "drained: the primary stops until its successor has all writes; forced: it goes on, and "
           "the other replicas follow it until the successor is open, so writes are lost")
-      .design();
+      .setting()
+      .ranked("forced drained", "a switchover can lose writes");
   keys.boolean("releases_standby", &Keys::releases_standby)
       .otherwise("false")
       .acts_with("replication", {"semi_sync"})
       .acts_unless("acknowledge_timeout", {"never"})
       .help("true: writes do not wait for a replica that a roll has stopped")
-      .design();
+      .setting()
+      .ranked("true false", "a write may have no second copy during a roll");
   keys.included("switchover").acts_unless("replicas", {"1"}).acts_unless("replication", {"raft"});
   keys.included("releases_standby").acts_unless("replicas", {"1"});
 }
@@ -295,7 +298,7 @@ void declare_catching_up(Declaration<ReplicationKeys>& keys) {
       .help(
           "false: a server with changes that the new primary lacks cannot undo them, and gets a "
           "copy of all data")
-      .design();
+      .setting();
   keys.duration("copy_after", &Keys::copy_after)
       .otherwise("0s")
       .acts_unless("replicas", {"1"})
@@ -336,6 +339,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
           "have applied it; raft: most servers have it, and they elect their primary "
           "themselves")
       .setting()
+      .structural("raft")
       .to("semi_sync", "fault", "writes wait for a replica")
       .from("async")
       .guards(Danger::kLostWrites, 2)

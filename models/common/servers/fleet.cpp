@@ -23,7 +23,8 @@ void declare(Declaration<FleetKeys>& keys) {
           "routers; by_number: the key is the number of the "
           "instance, because the caller has chosen it; default: round_robin, but users who call a "
           "service directly choose at random")
-      .design();
+      .setting()
+      .structural("by_number");
   keys.list_of("weights", &FleetKeys::weights, values::count<std::int64_t>().at_most("1M"))
       .help("weight of each instance, in order; round_robin ignores all but 0; default: 1")
       .lumps(Lumping::kSteady);

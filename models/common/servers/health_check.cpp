@@ -69,7 +69,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
                            {{"start", CountedFrom::kStart}, {"end", CountedFrom::kEnd}})
       .otherwise("start")
       .help("whether every counts from the start of the last check, or from its end")
-      .design();
+      .setting();
   keys.duration("timeout", &HealthCheckKeys::timeout)
       .more_than("0s")
       .otherwise("1s")
@@ -83,7 +83,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
   keys.boolean("waits_a_period", &HealthCheckKeys::waits_a_period)
       .otherwise("false")
       .help("a check waits for as long as every, instead of timeout")
-      .design();
+      .setting();
   declare_check_thresholds(keys);
   keys.check([](const HealthCheckKeys& options, const KeyPlaces& places) {
     if (options.only_connects && options.call) {

@@ -54,13 +54,29 @@ void declare_cpu_limit(Declaration<HostKeys>& keys) {
       .at_most("1s")
       .otherwise("100ms")
       .help("with cpu_limit: the period of the quota")
-      .design();
+      .setting();
   keys.go_with({"cpu_period"}, {"cpu_limit"});
   keys.check([](const HostKeys& options, const KeyPlaces& places) {
     if (!options.cpu_limit && places.given("cpu_period")) {
       places.error("cpu_period", "cpu_period has no effect without cpu_limit", "remove cpu_period");
     }
   });
+}
+
+void check_host(const HostKeys& options, const KeyPlaces& places) {
+  if (options.cores_max && *options.cores_max < options.cores) {
+    places.error("cores_max", "cores_max is less than cores", "make cores_max at least cores");
+  }
+  if (options.cores_max && !is_queue(options.order)) {
+    places.error("cores_max",
+                 "cores_max has no effect with this order",
+                 "write order: fifo, lifo or priority");
+  }
+  if (options.overflow != QueueStation::WhenFull::kReject && !is_queue(options.order)) {
+    places.error("overflow",
+                 "drop_oldest has no effect with this order",
+                 "write order: fifo, lifo or priority");
+  }
 }
 
 }  // namespace
@@ -154,14 +170,15 @@ void declare(Declaration<HostKeys>& keys) {
       .otherwise("fifo")
       .help(
           "which task gets a core next; preemptive and shortest_remaining interrupt running tasks")
-      .design();
+      .setting()
+      .structural("priority preemptive shortest_remaining processor_sharing");
   keys.choice<QueueStation::WhenFull>("overflow",
                                       &HostKeys::overflow,
                                       {{"reject", QueueStation::WhenFull::kReject},
                                        {"drop_oldest", QueueStation::WhenFull::kDropOldest}})
       .otherwise("reject")
       .help("when the queue is full: reject the new request, or drop the oldest")
-      .design();
+      .setting();
   keys.bandwidth("bandwidth", &HostKeys::bandwidth)
       .more_than("0bps")
       .otherwise("10Gbps")
@@ -176,21 +193,7 @@ void declare(Declaration<HostKeys>& keys) {
       .less("", "requests are rejected sooner")
       .lumps(Lumping::kCrowd);
   declare_cpu_limit(keys);
-  keys.check([](const HostKeys& options, const KeyPlaces& places) {
-    if (options.cores_max && *options.cores_max < options.cores) {
-      places.error("cores_max", "cores_max is less than cores", "make cores_max at least cores");
-    }
-    if (options.cores_max && !is_queue(options.order)) {
-      places.error("cores_max",
-                   "cores_max has no effect with this order",
-                   "write order: fifo, lifo or priority");
-    }
-    if (options.overflow != QueueStation::WhenFull::kReject && !is_queue(options.order)) {
-      places.error("overflow",
-                   "drop_oldest has no effect with this order",
-                   "write order: fifo, lifo or priority");
-    }
-  });
+  keys.check(check_host);
 }
 
 Task<Reply> work_then_reply(Host& host, Duration work, TraceRef trace, Reply reply, int priority) {

@@ -61,7 +61,7 @@ void declare(Declaration<StoreRegionKeys>& keys) {
           &Keys::promote,
           {{"any_region", Keys::Promote::kAnyRegion}, {"same_region", Keys::Promote::kSameRegion}})
       .help("with regions: where a replica may become the primary; default: any_region")
-      .design();
+      .setting();
 }
 
 std::int64_t StoreRegionKeys::control_hosts() const {

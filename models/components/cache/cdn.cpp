@@ -56,7 +56,7 @@ void declare(Declaration<Cdn::Options>& keys) {
   keys.boolean("streams", &Options::streams)
       .otherwise("false")
       .help("timeout limits only the silence of the origin, and not the time in which bytes flow")
-      .design();
+      .setting();
   keys.bytes("memory", &Options::memory)
       .at_least("1B")
       .otherwise("1TB")

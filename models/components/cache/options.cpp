@@ -85,7 +85,7 @@ void declare_misses(Declaration<CacheOptions>& keys) {
       .help(
           "with behind and ttl: a read may renew its object in the background, the more probably, "
           "the sooner the object expires")
-      .design();
+      .setting();
   keys.duration("stale_for", &Options::stale_for)
       .more_than("0s")
       .help(
@@ -99,22 +99,22 @@ void declare_misses(Declaration<CacheOptions>& keys) {
 }  // namespace
 
 void declare(Declaration<CacheOptions>& keys) {
-  using Options = CacheOptions;
   keys.about("A cache: objects in the memory of servers, distributed by consistent hashing");
-  keys.count("replicas", &Options::replicas)
+  keys.count("replicas", &CacheOptions::replicas)
       .scales_as(Scaling::kInstances)
       .at_least(1)
       .at_most(1000)
       .otherwise("1")
       .help("servers, each with a share of the keys")
       .capacity("busy fault");
-  keys.key("shard_by", &Options::shard_by, policies::shard_by_value())
+  keys.key("shard_by", &CacheOptions::shard_by, policies::shard_by_value())
       .otherwise("ring")
       .help("algorithm that chooses the server of a key")
       .setting()
+      .structural("directory redis_slots")
       .to("ring", "fault", "the switch moves most keys once")
       .from("modulo");
-  keys.count("virtual_nodes", &Options::virtual_nodes)
+  keys.count("virtual_nodes", &CacheOptions::virtual_nodes)
       .at_least(1)
       .at_most(10000)
       .otherwise("128")
@@ -125,7 +125,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .less("", "the keys are spread less evenly")
       .usual("1", "4096")
       .lumps(Lumping::kSteady);
-  keys.count("copies", &Options::copies)
+  keys.count("copies", &CacheOptions::copies)
       .at_least(1)
       .at_most(kCopiesMax)
       .otherwise("1")
@@ -139,24 +139,24 @@ void declare(Declaration<CacheOptions>& keys) {
       .weakens()
       .usual("1", "5")
       .lumps(Lumping::kSteady);
-  keys.include(&Options::memory);
+  keys.include(&CacheOptions::memory);
   declare_contents(keys);
-  keys.law("get", &Options::get)
+  keys.law("get", &CacheOptions::get)
       .otherwise("20us")
       .help("CPU time of a lookup")
       .given()
       .lumps(Lumping::kTime);
-  keys.law("put", &Options::put)
+  keys.law("put", &CacheOptions::put)
       .otherwise("20us")
       .help("CPU time of a put or delete")
       .given()
       .lumps(Lumping::kTime);
   declare_misses(keys);
-  keys.money("transfer_price", &Options::transfer_price)
+  keys.money("transfer_price", &CacheOptions::transfer_price)
       .role(KeyRole::kTransferPrice)
       .help("price of a GB that the cache sends to its callers, as in a CDN; see the measure cost")
       .design();
-  keys.duration("eject_for", &Options::eject_for)
+  keys.duration("eject_for", &CacheOptions::eject_for)
       .role(KeyRole::kAvoidance)
       .otherwise("1s")
       .help("short for client.eject_for: when a caller probes a server that has failed")
@@ -164,8 +164,8 @@ void declare(Declaration<CacheOptions>& keys) {
       .less("fault", "a dead server is tried more often")
       .more("fault", "a healthy server returns later")
       .usual("", "1h");
-  declare_client(keys, &Options::client);
-  keys.include(&Options::host);
+  declare_client(keys, &CacheOptions::client);
+  keys.include(&CacheOptions::host);
   keys.check(check_cache);
 }
 

@@ -96,7 +96,7 @@ void declare(Declaration<Dns::Options>& keys) {
           {{"nearest", Dns::Answer::kNearest}, {"weighted", Dns::Answer::kWeighted}})
       .otherwise("nearest")
       .help("which address resolvers get: one with the lowest latency, or a random one by weight")
-      .design();
+      .setting();
   keys.list_of("weights", &Options::weights, values::count<std::int64_t>().at_most("1M"))
       .help("with weighted: weight of each entry of to, in order; default: 1")
       .lumps(Lumping::kSteady);

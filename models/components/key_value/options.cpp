@@ -56,7 +56,7 @@ void declare_reads(Declaration<Options>& keys) {
           {{"all", Options::ReadFrom::kAll}, {"quorum", Options::ReadFrom::kQuorum}})
       .otherwise("all")
       .help("copies that a read asks; quorum: only r of them, the coordinator's own one first")
-      .design();
+      .setting();
   keys.key("speculate_after", &Options::speculate_after, delay_value())
       .help(
           "with read_from: quorum: a read asks one further copy if a copy fails or takes this "
@@ -185,7 +185,7 @@ void declare_repair(Declaration<Options>& keys) {
       .help(
           "what a coordinator does if too few copies seem to be up; tries: it stores and sends a "
           "write, and keeps hints; refuses: it does nothing, and the caller tries the next node")
-      .design();
+      .setting();
   keys.choice<Options::Versions>("versions",
                                  &Options::versions,
                                  {{"last_writer", Options::Versions::kLastWriter},
@@ -213,7 +213,8 @@ void declare_repair(Declaration<Options>& keys) {
       .help(
           "when a read updates old copies that it finds; with before_answer and r + w > n, each "
           "key is linearizable; with read_from: quorum, r must also be more than n / 2")
-      .design();
+      .setting()
+      .ranked("never after_answer before_answer", "old copies are read for longer");
   keys.choice<Options::Promise>("promise",
                                 &Options::promise,
                                 {{"auto", Options::Promise::kAuto},
@@ -275,7 +276,7 @@ void declare_background(Declaration<Options>& keys) {
           "how each node learns which others are up: only from its failed calls; also by pings of "
           "one other node at a time (swim); by tables of heartbeats to three random nodes; or by a "
           "heartbeat to all nodes")
-      .design();
+      .setting();
   keys.duration("heartbeat", &Options::heartbeat)
       .more_than("0s")
       .otherwise("1s")
@@ -432,7 +433,8 @@ void declare(Declaration<KeyValueOptions>& keys) {
   keys.key("shard_by", &Options::shard_by, policies::shard_by_value())
       .otherwise("ring")
       .help("algorithm that chooses the servers of a key")
-      .design();
+      .setting()
+      .structural("directory range redis_slots");
   declare_repair(keys);
   keys.choice<Options::Keep>(
           "keep",

@@ -89,6 +89,7 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     state.capacity = std::max(state.capacity, keys.usable_workers());
     state.name = holdups_[consumer].workers().resource;
     state.address = endpoints().front()->address();
+    state.spans_instances = true;
     state.waits_for = keys.call.component;
     state.key = {.path = fmt::format("consumers[{}].{}", consumer, keys.key_of_workers()),
                  .value = static_cast<double>(keys.usable_workers() < keys.workers
@@ -102,10 +103,10 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
       }
     }
     if (const std::optional<Duration> limit = keys.batch_time()) {
-      ResourceState& time =
-          resources.emplace_back(late_batches_[consumer].state(now, owed, *limit));
+      auto& time = resources.emplace_back(late_batches_[consumer].state(now, owed, *limit));
       time.name = holdups_[consumer].batch_time().resource;
       time.address = state.address;
+      time.spans_instances = true;
       time.key.path = fmt::format(
           "consumers[{}].{}", consumer, keys.group ? "group.max_poll_interval" : "timeout");
     }

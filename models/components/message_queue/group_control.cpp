@@ -81,13 +81,13 @@ void declare(Declaration<GroupKeys>& keys) {
                          {"sticky", Strategy::kSticky}})
       .otherwise("range")
       .help("how partitions are assigned; sticky: members keep theirs if possible")
-      .design();
+      .setting();
   keys.boolean("static_members", &GroupKeys::has_static_members)
       .otherwise("true")
       .help(
           "a member that restarts gets its partitions back; false: it is a new member, and the "
           "group waits for the session of the old one")
-      .design();
+      .setting();
   keys.duration("metadata_every", &GroupKeys::metadata_every)
       .at_least("1ms")
       .help(

@@ -120,6 +120,7 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
           "when a publisher gets its reply; none: at once; leader: when the leader has the "
           "message; all: when all in-sync replicas have it, with raft most replicas")
       .setting()
+      .ranked("none leader all", "an acknowledged message may be lost")
       .to("all", "fault", "publishers wait for the replicas")
       .guards(Danger::kLostWrites, 2);
   declare_in_sync_set(keys);
@@ -148,7 +149,8 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
   keys.boolean("idempotent", &Options::idempotent)
       .otherwise("false")
       .help("publishers number their messages, so that a repeated one is stored once")
-      .design();
+      .setting()
+      .ranked("false true", "a repeated message is stored twice");
   keys.bytes("bytes_max", &Options::bytes_max)
       .at_least("1B")
       .help("a larger message is rejected, and not repeated; default: no limit")
@@ -280,7 +282,8 @@ void declare_backlog_limits(Declaration<MessageQueue::Options>& keys) {
                                        {"drop_oldest", MessageQueue::WhenFull::kDropOldest}})
       .otherwise("reject")
       .help("when a partition is full: reject the new message, or drop the oldest")
-      .design();
+      .setting()
+      .ranked("drop_oldest reject", "a full partition loses messages");
   keys.duration("retention", &Options::retention)
       .more_than("0s")
       .role(KeyRole::kLifetime)

@@ -65,7 +65,7 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .otherwise("false")
       .acts_with("client")
       .help("client.timeout limits only the silence, and not the time in which bytes flow")
-      .design();
+      .setting();
   declare_client(keys, &Options::client);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);

@@ -89,6 +89,7 @@ void declare_send_buffer(Declaration<PushService::Options>& keys) {
           "close: the device loses its connection; drop: it misses the message; block: the push "
           "waits for room, and so does its caller; default: close")
       .setting()
+      .ranked("drop close", "messages are dropped")
       .to("close", "timeouts", "a slow device loses messages");
 }
 
@@ -122,7 +123,7 @@ void declare_delivery(Declaration<PushService::Options>& keys) {
       .help(
           "websocket: a connection lasts until it is idle; long_polling: it ends with each "
           "message, and the user connects again at once")
-      .design();
+      .setting();
   keys.duration("idle_after", &Options::idle_after)
       .role(KeyRole::kPeriod)
       .at_least("1s")

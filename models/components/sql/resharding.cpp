@@ -36,23 +36,25 @@ void declare_method(Declaration<Sql::ReshardKeys>& keys) {
       .help(
           "the threads that copy: as many as the rate needs, one for each pair of shards, one for "
           "each shard, or one in all")
-      .design();
+      .setting();
   keys.duration("row_wait", &Keys::row_wait)
       .otherwise("0s")
       .help(
           "unless threads is any: the time of a thread for a row besides its work, as for round "
           "trips")
-      .given();
+      .setting()
+      .less("", "it needs larger batches, which hold the old shard for longer");
   keys.boolean("resumes", &Keys::resumes)
       .otherwise("true")
       .help(
           "false: after a crash or a change of the primary, an unfinished copy between two shards "
           "starts again")
-      .design();
+      .setting();
   keys.duration("at_least", &Keys::at_least)
       .otherwise("0s")
       .help("the shortest time from the start of the move to its cut-over")
-      .given();
+      .setting()
+      .less("");
   keys.duration("discovery_takes", &Keys::discovery_takes)
       .help(
           "time until the routers notice the cut-over; writes to the moving rows wait meanwhile; "

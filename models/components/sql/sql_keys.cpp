@@ -43,7 +43,8 @@ void declare_sharding(Declaration<Sql::Options>& keys) {
       .help(
           "algorithm that chooses the shard of a key; range: equal parts of the rows at the start, "
           "so that neighbours stay together; directory: a table with 16,384 groups of keys")
-      .design();
+      .setting()
+      .structural("directory range redis_slots");
   keys.count("virtual_nodes", &Options::virtual_nodes)
       .at_least(1)
       .at_most(10000)
@@ -94,6 +95,7 @@ void declare(Declaration<Sql::Options>& keys) {
           "some earlier write; only_replicas: without a replica, reads fail instead of going to "
           "the primary")
       .setting()
+      .ranked("only_replicas replicas primary", "a read may miss a write")
       .to("replicas", "busy fault", "reads may be stale")
       .weakens();
   keys.law("read", &Options::read)

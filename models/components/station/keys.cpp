@@ -35,7 +35,7 @@ void declare_servers(Declaration<Options>& keys) {
       .help(
           "which request is served next; preemptive ones interrupt others, shared serves all at "
           "once")
-      .design();
+      .setting();
   keys.map_of("classes", &Options::classes, values::object<ClassKeys>())
       .at_least(1)
       .help("kinds of requests, each an operation; default: a single operation, serve");
@@ -74,7 +74,7 @@ void declare_choice(Declaration<Options>& keys) {
       .otherwise("random")
       .acts_unless("stations", {"1"})
       .help("how a station is chosen")
-      .design();
+      .setting();
   keys.count("choices", &Options::choices)
       .at_least(1)
       .at_most(static_cast<std::int64_t>(algorithms::PowerOfChoices::kChoicesMax))

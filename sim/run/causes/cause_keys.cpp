@@ -46,10 +46,28 @@ void add_decision_keys(const SystemModel& model, const DecisionRule& rule, Cause
   for (std::string_view names = rule.keys; !names.empty();) {
     const std::string end = "." + std::string(take_until(names, " "));
     for (const Lever& lever : levers) {
-      if (lever.key.ends_with(end) && is_near(lever)) {
+      if (lever.key.ends_with(end) && is_near(lever) &&
+          (lever.value || std::ranges::any_of(lever.moves, &LeverMove::is_declared))) {
         add_once(cause.keys, CauseKey{lever.key, lever.text(), lever.origin == Origin::kDefault});
       }
     }
+  }
+}
+
+/// A somewhat longer idle timeout of the server only makes the race rarer. It must outlast that of
+/// the caller.
+void advise_idle_timeout(const SystemModel& model, Cause& cause) {
+  constexpr double kLonger = 1.25;
+  const ComponentModel* const server = model.find(cause.stop.at.component);
+  const std::string key = server == nullptr ? "" : server->key + ".idle_timeout";
+  double longest = 0;
+  for (const CauseKey& one : cause.keys) {
+    const Parsed<Quantity> time = parse_quantity(one.value, QuantityKind::kDuration);
+    longest = one.path != key && time ? std::max(longest, time->value) : longest;
+  }
+  if (longest > 0 && find_in(cause.keys, key, &CauseKey::path) != nullptr) {
+    cause.advice =
+        KeyChange{key, format_quantity(QuantityKind::kDuration, kLonger * longest)}.text();
   }
 }
 
@@ -89,12 +107,14 @@ void add_retries(const SystemModel& model, Cause& cause) {
   }
 }
 
-/// The mean use of the cause's resource at the other instances that had requests then.
+/// The mean use of the cause's resource at the other instances. Idle ones may not have run at that
+/// time, so they count only if all are idle and nothing has stopped or started any.
 std::optional<double> use_of_others(const RunResult& result, const Cause& cause) {
   double use = 0;
   double count = 0;
-  for (const InstanceResult& other :
-       find_in(result.components, cause.component, &ComponentResult::name)->instances) {
+  const ComponentResult& owner =
+      *find_in(result.components, cause.component, &ComponentResult::name);
+  for (const InstanceResult& other : owner.instances) {
     const auto* const same = find_in(other.resources, cause.limit->resource, &ResourceResult::name);
     const PhaseLoad load =
         same == nullptr ? PhaseLoad{} : load_in(*same, {cause.since, cause.until});
@@ -103,21 +123,32 @@ std::optional<double> use_of_others(const RunResult& result, const Cause& cause)
       ++count;
     }
   }
-  return count > 0 ? std::optional(use / count) : std::nullopt;
+  const auto is_of_fleet = [&cause](const ComponentDecision& one) {
+    return one.component == cause.component;
+  };
+  const bool are_idle = owner.instances.size() > 1 && result.timeline.empty() &&
+                        std::ranges::none_of(result.decisions, is_of_fleet);
+  return count > 0 ? std::optional(use / count) : are_idle ? std::optional(0.0) : std::nullopt;
 }
 
 /// The keys of the balancers that could move load from the full instance to the others.
 void add_balances(const SystemModel& model, const RunResult& result, Cause& cause) {
   const std::optional<double> others = use_of_others(result, cause);
-  if (!others || kClearlyMore * *others > cause.limit->level || !cause.limit->hot_key.empty()) {
+  const ComponentModel* const owner = model.find(cause.component);
+  const bool is_tied_to_key = !cause.limit->hot_key.empty() &&
+                              (owner == nullptr || !owner->profile().are_instances_interchangeable);
+  if (!others || kClearlyMore * *others > cause.limit->level || is_tied_to_key) {
     return;
   }
   for (const Lever& lever : levers_of(model)) {
     const auto* const balancer =
         find_in(result.components, lever.component, &ComponentResult::name);
-    if (lever.key.ends_with(".balance") && balancer != nullptr &&
+    const bool is_in_front =
+        balancer != nullptr && std::ranges::any_of(lever.moves, &LeverMove::is_declared) &&
         find_in(balancer->calls, cause.component, [](const auto& call) { return call.first; }) !=
-            nullptr) {
+            nullptr;
+    const bool chooses = is_in_front || (lever.component == cause.component && lever.is_written);
+    if (lever.key.ends_with(".balance") && chooses) {
       cause.use_of_others = others;
       add_once(cause.keys, CauseKey{lever.key, lever.text(), lever.origin == Origin::kDefault});
     }
@@ -143,6 +174,9 @@ void add_keys(const SystemModel& model, const RunResult& result, Cause& cause) {
   } else if (const DecisionRule* const rule = rule_of(met)) {
     cause.rule = rule->kind;
     add_decision_keys(model, *rule, cause);
+    if (rule->kind == Holdup::Kind::kIdleEnd) {
+      advise_idle_timeout(model, cause);
+    }
   } else if (cause.victim && cause.victim->timed_out) {
     add_timeouts(model, *cause.victim->timed_out, cause);
   }

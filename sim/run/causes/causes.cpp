@@ -8,6 +8,7 @@
 #include "sim/measure/result_queries.h"
 #include "sim/run/causes/attribution.h"
 #include "sim/run/causes/cause_keys.h"
+#include "sim/run/causes/contrast.h"
 #include "sim/run/causes/guards.h"
 #include "sim/run/causes/thresholds.h"
 #include "sim/run/causes/untraced_causes.h"
@@ -115,8 +116,11 @@ Cause cause_of_group(const ScenarioPlan& plan,
                                              one.victim->failure,
                                              one.stop == nullptr ? "" : one.stop->failure);
                          }).front();
-  std::ranges::sort(
-      typical, {}, [](const Attribution* one) { return std::pair(one->victim->start, one); });
+  // If the cause is a time, the sentence about it gives the median of the victims.
+  std::ranges::sort(typical, {}, [](const Attribution* one) {
+    const bool is_time = one->kind == CauseKind::kWork || one->kind == CauseKind::kNetwork;
+    return std::tuple(is_time ? one->stop->time : Duration{0}, one->victim->start, one);
+  });
   const Attribution& one = *typical[typical.size() / 2];
   Cause cause{.kind = one.kind,
               .component = one.component,
@@ -143,6 +147,7 @@ Cause cause_of_group(const ScenarioPlan& plan,
   } else if (one.kind == CauseKind::kTimeout && one.victim->timed_out) {
     cause.advice = longer_timeout(plan, result, *one.victim->timed_out);
   }
+  compare_with_others(result, alike, cause);
   add_keys(SystemModel(plan), result, cause);
   return cause;
 }

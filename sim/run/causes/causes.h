@@ -15,6 +15,10 @@ namespace napkin {
 void watch_victims(const ScenarioPlan& plan,
                    const std::vector<std::unique_ptr<Component>>& components);
 
+/// For each objective, the victims so far.
+[[nodiscard]] std::vector<std::int64_t> count_victims(
+    const ScenarioPlan& plan, const std::vector<std::unique_ptr<Component>>& components);
+
 /// Adds the victims, the senders and the replaceable instances. `result` has an entry for each
 /// component.
 void collect_clues(const ScenarioPlan& plan,

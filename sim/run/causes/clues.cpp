@@ -39,6 +39,17 @@ void watch_victims(const ScenarioPlan& plan,
   }
 }
 
+std::vector<std::int64_t> count_victims(const ScenarioPlan& plan,
+                                        const std::vector<std::unique_ptr<Component>>& components) {
+  std::vector<std::int64_t> counts(plan.expectations.size());
+  for (const auto& component : components) {
+    for (const auto& recorder : component->recorders()) {
+      recorder->victim_sample().add_counts(counts);
+    }
+  }
+  return counts;
+}
+
 void collect_clues(const ScenarioPlan& plan,
                    const std::vector<std::unique_ptr<Component>>& components,
                    World& world,
