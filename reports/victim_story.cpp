@@ -28,7 +28,8 @@ std::string route_to(const RunResult& result, const Victim& victim, const Victim
     ends.insert(ends.begin(), stop->caller);
   }
   return fmt::format(
-      "{}",
+      "{}{}",
+      ends.size() == 1 ? "no further than " : "",
       fmt::join(collected(ends, [&result](const CallEnd& end) { return stop_place(result, end); }),
                 " → "));
 }

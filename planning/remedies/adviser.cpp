@@ -238,6 +238,7 @@ void Adviser::sum_up(const std::vector<Candidate>& suspects) {
       advice_.helps.emplace(goal, std::move(*help));
     }
   }
+  advice_.conflict = experiments_.conflict();
   if (!open_goals().empty()) {
     advice_.next_step = experiments_.first_step();
   }

@@ -25,6 +25,7 @@ struct Advice {
   /// Without a remedy for all objectives: a change that removes the first cause, and shows the
   /// next.
   std::optional<Remedy> next_step{};
+  std::optional<Conflict> conflict{};
   std::vector<LostPart> lost{};
   std::size_t tried = 0;
   std::size_t untried = 0;            ///< for lack of time

@@ -210,6 +210,7 @@ void add_redundancy(const SystemModel& model,
                                   ? model.find(scaler->name)->key + ".from"
                                   : own.key;
       Candidate& candidate = candidates.emplace_back(more_hardware(key, copies, 1, copies + 2));
+      add_servers_for_copies(component, candidate);
       candidate.relieves = "the loss of an instance";
       candidate.is_of_cause = true;
     }
@@ -231,6 +232,19 @@ Fact<std::int64_t> copies_of(const ComponentModel& component) {
   return counts_instances && !component.is_database && component.sizes.size() == 1
              ? Fact<std::int64_t>{component.instances, component.sizes.front().key}
              : component.copies;
+}
+
+void add_servers_for_copies(const ComponentModel& component, Candidate& copies) {
+  if (component.profile().instance_steps.size() != 1 || component.sizes.empty() ||
+      component.sizes.front().key == copies_of(component).key) {
+    return;
+  }
+  for (const std::string& value : copies.values) {
+    if (parse_number<std::int64_t>(value) > component.instances) {
+      copies.companions[KeyChange{copies.path, value}.text()] = {
+          KeyChange{component.sizes.front().key, value}.text()};
+    }
+  }
 }
 
 Candidate hardware_for(const SystemModel& model, const std::string& setting) {

@@ -55,6 +55,9 @@ struct Candidate {
 /// a push server has no data, so each one counts.
 [[nodiscard]] Fact<std::int64_t> copies_of(const ComponentModel& component);
 
+/// Gives each further copy of a queue or a key-value store the server that it needs.
+void add_servers_for_copies(const ComponentModel& component, Candidate& copies);
+
 /// The candidate whose largest value is that of a setting such as "web.replicas=9".
 [[nodiscard]] Candidate hardware_for(const SystemModel& model, const std::string& setting);
 

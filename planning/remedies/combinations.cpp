@@ -30,20 +30,26 @@ bool addresses_cause(const Candidate& one) {
 
 /// The changes that may remove a cause: first those at its own component, and in each place the
 /// direct ones before the merely likely ones. For the first cause, these get a trial alone anyway.
+/// A weaker guarantee comes last.
 std::vector<Candidate> changes_for(const std::string& cause,
                                    const std::vector<Candidate>& suspects,
                                    bool is_first) {
   const std::string part = cause.substr(0, cause.find_first_of(".:")) + ".";
-  std::array<std::vector<Candidate>, 4> tiers;
+  std::array<std::vector<Candidate>, 5> tiers;
   for (const Candidate& one : suspects) {
     const bool is_direct = addresses_cause(one);
-    std::vector<Candidate>& tier = tiers[(one.key.starts_with(part) ? 0 : 2) + (is_direct ? 0 : 1)];
-    if (one.key_class != KeyClass::kGiven && !one.weakens && tier.size() < kTriesInRound &&
-        (is_direct || (!is_first && one.weight >= kLikelyWeight))) {
+    std::vector<Candidate>& tier =
+        tiers[one.weakens ? 4 : (one.key.starts_with(part) ? 0 : 2) + (is_direct ? 0 : 1)];
+    if (one.key_class != KeyClass::kGiven && tier.size() < kTriesInRound &&
+        (is_direct || (!is_first && !one.weakens && one.weight >= kLikelyWeight))) {
       tier.push_back(one);
     }
   }
-  return joined(joined(joined(tiers[0], tiers[1]), tiers[2]), tiers[3]);
+  std::vector<Candidate> all;
+  for (const std::vector<Candidate>& tier : tiers) {
+    all = joined(std::move(all), tier);
+  }
+  return all;
 }
 
 /// A capacity that is full once more, because more load reaches it, grows in the same change. False

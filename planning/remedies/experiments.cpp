@@ -87,9 +87,15 @@ double Experiments::level_at(const RunResult& run, const Candidate& candidate) {
   return limit && limit->component + "." + limit->resource == candidate.relieves ? limit->level : 0;
 }
 
-bool Experiments::removes_cause(const Observation& before, const Observation& after) {
-  return !before.causes.empty() && !after.excess.empty() &&
-         find_in(after.causes, before.causes.front()) == nullptr;
+/// A pool may stay full as a symptom of the next cause. But a cause that only hides behind a larger
+/// harm is not removed.
+bool Experiments::removes_cause(const Observation& before, const Observation& after) const {
+  if (before.causes.empty() || after.excess.empty()) {
+    return false;
+  }
+  const std::string& cause = before.causes.front();
+  return find_in(after.causes, cause) == nullptr ||
+         (after.causes.front() != cause && harm(after, missed_) <= harm(before, missed_));
 }
 
 bool Experiments::has_failed(const Candidate& candidate) const {
@@ -182,6 +188,23 @@ bool Experiments::take_large_step(Remedy& remedy) {
   return false;
 }
 
+void Experiments::record_alone(const Remedy& remedy) {
+  const Candidate& candidate = remedy.changes.front().candidate;
+  const Observation& seen = screen(remedy);
+  const auto holds = [&seen](std::size_t goal) { return seen.excess[goal] <= 1; };
+  if (seen.excess.empty() || std::ranges::none_of(missed_, holds)) {
+    failed_.insert(candidate.settings(candidate.values.front()));
+    return;
+  }
+  failed_.erase(candidate.settings(candidate.values.front()));
+  for (std::size_t index = 0; index < seen.excess.size(); ++index) {
+    if (!conflict_ && candidate.key_class != KeyClass::kGiven &&
+        std::ranges::all_of(missed_, holds) && base_.excess[index] <= 1 && !holds(index)) {
+      conflict_ = {candidate.path, index};
+    }
+  }
+}
+
 std::optional<Remedy> Experiments::try_alone(const Candidate& candidate, bool goes_far) {
   NAPKIN_ASSERT(!candidate.values.empty());
   Remedy remedy{.changes = {{candidate, candidate.advised}}};
@@ -231,11 +254,7 @@ std::optional<Remedy> Experiments::try_alone(const Candidate& candidate, bool go
     }
   }
   remedy.turned = turned_in(screen(remedy));
-  if (remedy.turned.empty()) {
-    failed_.insert(candidate.settings(candidate.values.front()));
-  } else {
-    failed_.erase(candidate.settings(candidate.values.front()));
-  }
+  record_alone(remedy);
   if (is_hurried_ && remedy.turned != missed_ && candidate.key_class != KeyClass::kGiven) {
     return std::nullopt;  // a part of a remedy is no longer of interest
   }

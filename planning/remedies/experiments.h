@@ -49,6 +49,12 @@ inline constexpr double kUseWithMargin = 0.8;
 /// A change helps if it leaves at most this share of the harm. Chance explains smaller gains.
 inline constexpr double kHarmAfterHelp = 0.9;
 
+/// A key whose change meets the missed objectives, but breaks one that held.
+struct Conflict {
+  std::string path{};
+  std::size_t objective = 0;
+};
+
 /// combinations.cpp has the members that change several keys.
 class Experiments {
  public:
@@ -89,6 +95,9 @@ class Experiments {
   /// True if it was tried alone, could run, and turned no objective.
   [[nodiscard]] bool has_failed(const Candidate& candidate) const;
 
+  /// The first one.
+  [[nodiscard]] const std::optional<Conflict>& conflict() const { return conflict_; }
+
   /// The events of a likely further experiment that ends in a remedy.
   [[nodiscard]] std::uint64_t events_of_experiment() const;
 
@@ -119,7 +128,8 @@ class Experiments {
   [[nodiscard]] std::optional<Remedy> finish_fewest(Remedy remedy);
   [[nodiscard]] Goals turned_in(const Observation& seen) const;
   [[nodiscard]] static double level_at(const RunResult& run, const Candidate& candidate);
-  [[nodiscard]] static bool removes_cause(const Observation& before, const Observation& after);
+  [[nodiscard]] bool removes_cause(const Observation& before, const Observation& after) const;
+  void record_alone(const Remedy& remedy);
   [[nodiscard]] static double harm(const Observation& seen, const Goals& goals);
   [[nodiscard]] bool has_gone_far_enough(const Observation& seen) const;
   [[nodiscard]] bool take_large_step(Remedy& remedy);
@@ -136,6 +146,7 @@ class Experiments {
   std::vector<Candidate> helpers_;  // were not enough alone
   Goals unconfirmed_;
   std::optional<Remedy> first_step_;
+  std::optional<Conflict> conflict_;
   std::set<std::vector<std::string>> failed_;  // the settings of their first values
   std::size_t variants_ = 0;
   std::uint64_t events_of_screens_ = 0;

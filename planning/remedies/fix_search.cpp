@@ -15,6 +15,7 @@
 #include "planning/cost/fleet_bill.h"
 #include "planning/cost/fleet_cost.h"
 #include "planning/first_answers.h"
+#include "planning/remedies/other_faults.h"
 #include "planning/remedies/suspects.h"
 #include "planning/search/calculated_fleet.h"
 #include "planning/search/fleet_search.h"
@@ -171,7 +172,7 @@ class FixSearch {
   [[nodiscard]] Bench bench() {
     return {
         .screen = [this](const Settings& one) { return observe(one, Rigour::kScreen); },
-        .confirm = [this](const Settings& one) { return observe(one, Rigour::kConfirmed); },
+        .confirm = [this](const Settings& one) { return confirm(one); },
         .suspects = [this](const Settings& one, const RunResult&) { return suspects_of(one); },
         .events = [this] { return trials_.effort().events; },
         .price = [this](const Remedy& one) { return price_of(one); },
@@ -259,6 +260,23 @@ class FixSearch {
       static_cast<void>(trials_.failed_in_script(name_of_trial(settings), error));
       return {};
     }
+  }
+
+  /// It must also hold if a fault of the timeline hits another server.
+  Observation confirm(const Settings& settings) {
+    Observation seen = observe(settings, Rigour::kConfirmed);
+    if (seen.excess.empty() || seen.excess.front() > 1) {
+      return seen;
+    }
+    const CompiledScenario variant = trials_.written(joined(duty_.settings, settings));
+    for (const Settings& victim :
+         other_victims({written_.plan, *seen.run}, {variant.plan, *seen.run})) {
+      if (Observation other = observe(joined(settings, victim), Rigour::kConditions);
+          !other.excess.empty() && other.excess.front() > 1) {
+        return other;
+      }
+    }
+    return seen;
   }
 
   [[nodiscard]] Remedy proposal_of(const Settings& settings) const {

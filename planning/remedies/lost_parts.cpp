@@ -46,6 +46,7 @@ std::vector<LostPart> lost_parts(const ScenarioPlan& plan, const RunResult& resu
             .weight = kFirst,
             .key = key,
             .present = "1"}});
+      add_servers_for_copies(*part, lost.back().replica);
     }
   }
   return lost;

@@ -76,6 +76,16 @@ bool is_far_worse(const Remedy& one, const Remedy& better) {
           price > kTimesThePrice * std::max(other, kPriceOfAServer));
 }
 
+std::string name_of(const RunResult& run, const Cause& cause) {
+  // The loss of the only instance is another cause than the calls to one of several.
+  const auto* const owner = find_in(run.components, cause.component, &ComponentResult::name);
+  const bool is_lone =
+      cause.kind == CauseKind::kFault && owner != nullptr && owner->instances.size() == 1;
+  return cause.limit
+             ? cause.limit->component + "." + cause.limit->resource
+             : cause.component + ": " + std::string(is_lone ? "lone" : to_string(cause.kind));
+}
+
 bool has_same_keys(const Remedy& one, const Remedy& other) {
   const auto path = [](const Remedy::Change& change) { return change.candidate.path; };
   return one.turned == other.turned &&
@@ -86,26 +96,26 @@ bool has_same_keys(const Remedy& one, const Remedy& other) {
 
 std::vector<std::string> causes_in(const RunResult& run) {
   std::vector<std::string> names;
-  for (const Cause& main : run.causes) {
-    if (main.objective ? run.expectations.at(*main.objective).verdict != Verdict::kMissed
-                       : !names.empty()) {
+  std::vector<std::string> lesser;
+  for (const Cause& cause : run.causes) {
+    if (cause.objective ? run.expectations.at(*cause.objective).verdict != Verdict::kMissed
+                        : !names.empty()) {
       continue;
     }
-    for (const Cause& cause : main.kind == CauseKind::kUnsure ? main.others : std::vector{main}) {
-      // The loss of the only instance is another cause than the calls to one of several.
-      const auto* const owner = find_in(run.components, cause.component, &ComponentResult::name);
-      const bool is_lone =
-          cause.kind == CauseKind::kFault && owner != nullptr && owner->instances.size() == 1;
-      add_once(names,
-               cause.limit ? cause.limit->component + "." + cause.limit->resource
-                           : cause.component + ": " +
-                                 std::string(is_lone ? "lone" : to_string(cause.kind)));
+    if (cause.kind != CauseKind::kUnsure) {
+      add_once(names, name_of(run, cause));
+    }
+    for (const Cause& other : cause.others) {
+      lesser.push_back(name_of(run, other));
     }
   }
   for (const Overload& overload : run.overloads) {
     if (!overload.is_expected) {
-      add_once(names, overload.component + "." + overload.resource);
+      lesser.push_back(overload.component + "." + overload.resource);
     }
+  }
+  for (const std::string& name : lesser) {
+    add_once(names, name);
   }
   return names;
 }

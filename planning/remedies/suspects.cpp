@@ -334,6 +334,7 @@ void put_replicas_first(const ScenarioPlan& plan,
     if (more != nullptr && part.is_lone && !part.is_named_whole) {
       more->weight = part.replica.weight;
       more->is_of_cause = true;
+      add_servers_for_copies(*SystemModel(plan).find(part.component), *more);
     }
   }
 }

@@ -196,7 +196,7 @@ std::string in_vain_text(std::vector<std::string> keys) {
   constexpr std::size_t kNamedMax = 5;
   const std::size_t more = keys.size() > kNamedMax + 1 ? keys.size() - kNamedMax : 0;
   keys.resize(keys.size() - more);
-  return fmt::format("Tried without success: {}{}.",
+  return fmt::format("Tried alone, without success: {}{}.",
                      fmt::join(keys, ", "),
                      more == 0 ? "" : fmt::format(" and {} more of your settings", more));
 }
@@ -205,6 +205,11 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
   const planning::Weaknesses& found = report.weaknesses;
   if (!report.stop_reason.empty()) {
     return "No remedy was confirmed before the search stopped.";
+  }
+  if (const std::optional<planning::Conflict>& conflict = found.conflict) {
+    return fmt::format("No remedy was found: a change of {} meets it, but then {} is missed.",
+                       conflict->path,
+                       report.result.expectations.at(conflict->objective).text);
   }
   if (find_in(found.unconfirmed, objective) != nullptr) {
     return "No remedy is certain: one worked in this run, but not with another seed, or another "
@@ -261,8 +266,14 @@ std::vector<std::string> experiments_of(const planning::WhyReport& report,
   if (found.next_step && remedies.empty()) {
     lines.push_back(next_step_text(*found.next_step));
   }
-  if (!found.written_in_vain.empty() && is_first) {
-    lines.push_back(in_vain_text(found.written_in_vain));
+  std::vector<std::string> in_vain = found.written_in_vain;
+  for (const Remedy* const remedy : remedies) {
+    for (const Remedy::Change& change : remedy->changes) {
+      std::erase(in_vain, change.candidate.path);
+    }
+  }
+  if (!in_vain.empty() && is_first) {
+    lines.push_back(in_vain_text(in_vain));
   }
   const auto given = [](const Remedy* remedy) {
     const Remedy::Change& change = remedy->changes.front();

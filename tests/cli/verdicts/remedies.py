@@ -76,7 +76,15 @@ components:
   web: {kind: service, on: {get: [{work: 5ms}]}}
 timeline: [{at: 1s, kill: web, for: 5s}]
 run: {duration: 40s}
-expect: ["error_rate(get, after 20s) < 30%"]
+expect: ["error_rate(get, after 20s) < 15%"]
+"""
+ONE_BROKER = """
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: jobs.publish}
+  jobs: {kind: queue}
+timeline: [{at: 2s, kill: "jobs[0]"}]
+run: {duration: 30s}
+expect: ["error_rate(publish, after 20s) < 1%"]
 """
 NAGLE = """
 components:
@@ -180,6 +188,23 @@ class Remedies(Case):
     def test_a_delayed_acknowledgement_is_a_cause(self):
         self.assertIn("Cause: web held back the rest of a request for about 41ms", self.napkin(1, "why", NAGLE))
 
+    def test_fix_does_not_dodge_the_victim_either(self):
+        self.napkin(0, "check --effort 0", scenario("dead_shard"), "db.shards=3")
+        self.assertEqual(json.loads(self.napkin(1, "plan --fix --json", scenario("dead_shard")))["fixes"], [])
+
+    @costly
+    def test_a_pool_and_a_limiter_are_tiers_like_others(self):
+        best = self.shown(self.why(scenario("limiter_among_tiers")))[0]
+        self.assertIn("gate.limit", keys_of(best))
+        self.napkin(0, "check", scenario("limiter_among_tiers"), *best)
+
+    def test_the_only_broker_gets_a_second_one_for_its_copy(self):
+        self.assertIn(["jobs.brokers", "jobs.replicas"], map(keys_of, self.shown(self.why(ONE_BROKER))))
+
+    def test_a_change_that_breaks_another_objective_is_named(self):
+        text = self.napkin(1, "why", SLOWED, "expect=[error_rate(get) < 1%, utilisation(web) > 90%]")
+        self.assertRegex(text, r"a change of web\.\w+ meets it, but then utilisation\(web\) > 90% is missed")
+
     def test_two_single_points_are_mended_at_once(self):
         best = self.shown(self.why(TWO_LONE))[0]
         self.assertCountEqual(best, ["web.replicas=2", "api.replicas=2"])
@@ -195,7 +220,7 @@ class Remedies(Case):
     @costly
     def test_several_full_tiers_are_mended_without_objectives(self):
         report = self.why(scenario("full_tiers"), status=3)
-        self.assertEqual(report["assumed_objectives"], ["error_rate(handle) < 1%"])
+        self.assertEqual(report["assumed_objectives"], ["error_rate(handle) < 1%", "error_rate(deliver) < 1%"])
         self.napkin(0, "check", scenario("full_tiers"), "expect=[error_rate(handle) < 1%]", *self.shown(report)[0])
 
     @costly
