@@ -1,5 +1,6 @@
 """ci_job.py NAPKIN SOURCE [ACTIONLINT]: the CI jobs of the manual ask for no rights, pin their actions, and judge."""
 import hashlib
+import json
 import os
 import pathlib
 import re
@@ -34,6 +35,62 @@ with tarfile.open(package, "w:gz") as archive:
     archive.add(top / "program", "napkin-0/bin/napkin")
 address, checksum = package.as_uri(), hashlib.sha256(package.read_bytes()).hexdigest()
 
+# Every job finds this gh first. It keeps the comments and its calls in a file, and lists two comments on a page.
+FAKE_GH = r"""
+import argparse, json, os, pathlib, sys
+file = pathlib.Path(__file__).with_name("state.json")
+state = json.loads(file.read_text())
+state["calls"].append(sys.argv[1:])
+file.write_text(json.dumps(state))
+parser = argparse.ArgumentParser()
+for name in ("api", "path", "--jq", "--field"):
+    parser.add_argument(name)
+parser.add_argument("--method", default="GET")
+parser.add_argument("--paginate", action="store_true")
+call, comments = parser.parse_args(), state["comments"]
+kind, login = {"of-the-job": ("Bot", "github-actions[bot]"), "of-ann": ("User", "ann")}[os.environ["GH_TOKEN"]]
+if call.method in state["refused"] or (call.path == "user" and kind == "Bot"):
+    sys.exit("gh: Resource not accessible by integration (HTTP 403)\nA second line")
+if call.path == "user":
+    print(login)
+elif call.method == "GET":
+    assert call.path.split("?")[0] == "repos/shop/designs/issues/7/comments"
+    assert call.jq == ".[] | [.id, .user.type, .user.login, .body[:64]] | @tsv"
+    for index, one in enumerate(comments if call.paginate else comments[:2]):
+        print(index, one["kind"], one["login"], json.dumps(one["body"][:64])[1:-1], sep="\t")
+else:
+    body = pathlib.Path(call.field.removeprefix("body=@")).read_text(encoding="utf-8")
+    assert len(body) <= 65536
+    if call.method == "POST":
+        assert call.path == "repos/shop/designs/issues/7/comments"
+        comments.append({"kind": kind, "login": login, "body": body})
+    else:
+        assert call.method == "PATCH"
+        comments[int(call.path.removeprefix("repos/shop/designs/issues/comments/"))]["body"] = body
+    file.write_text(json.dumps(state))
+"""
+CONTEXT = {"${{ github.token }}": "of-the-job", "${{ github.repository }}": "shop/designs",
+           "${{ github.event.pull_request.number }}": "7"}
+
+
+def write_program(path, text):
+    path.parent.mkdir()
+    path.write_text(text, encoding="utf-8")
+    path.chmod(0o755)
+
+
+def reset_gh(comments=(), refused=()):
+    (top / "fake/state.json").write_text(json.dumps({"comments": comments, "refused": refused, "calls": []}))
+
+
+def seen_by_gh(what):
+    return json.loads((top / "fake/state.json").read_text())[what]
+
+
+write_program(top / "fake/gh", f"#!{sys.executable}{FAKE_GH}")
+os.environ["PATH"] = f"{top / 'fake'}:{os.environ['PATH']}"
+reset_gh()
+
 
 def write_designs(folder, designs):
     """Writes scenarios with these objectives, by their paths."""
@@ -61,7 +118,11 @@ def run_job(script, environment, designs, older):
                   "update-ref refs/remotes/origin/main HEAD"):
         subprocess.run(["git", *words.split()], cwd=folder, env=environment, check=True)
     write_designs(folder, designs)
-    return subprocess.run(["bash", "-e", "-c", script], cwd=folder, env=environment, check=False).returncode, folder
+    job = subprocess.run(["bash", "-e", "-c", script], cwd=folder, env=environment, check=False,
+                         stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    (folder / "log").write_bytes(job.stdout)
+    sys.stdout.buffer.write(job.stdout)
+    return job.returncode, folder
 
 
 def on_github(designs, older=None):
@@ -69,11 +130,13 @@ def on_github(designs, older=None):
     return run_action(designs, older, **manual_inputs | {"base": base, "package": address, "sha256": checksum})
 
 
-def run_action(designs, older=None, **changes):
-    inputs = {name: one.get("default") for name, one in action["inputs"].items()}
+def run_action(designs, older=None, variables=None, **changes):
+    inputs = {name: CONTEXT.get(one.get("default"), one.get("default")) for name, one in action["inputs"].items()}
     inputs |= {"arguments": "designs/**/*.yaml\n--junit=junit.xml", "package": address, "sha256": checksum} | changes
     [step] = action["runs"]["steps"]
     environment = {name: inputs[re.search(r"inputs\.(\w+)", value)[1]] for name, value in step["env"].items()}
+    assert "${{" not in step["run"]
+    environment |= variables or {}
     return run_job(step["run"], environment | {"GITHUB_ACTION_PATH": str(source.resolve())}, designs, older)
 
 
@@ -125,6 +188,78 @@ status, folder = run_action(MET, command="compare", arguments="designs/*.yaml\n-
 assert status == 1 and "worse" in (folder / "verdicts.md").read_text().lower(), status
 for mistake in ({"sha256": "0" * 64}, {"sha256": ""}, {"command": "plan"}, {"base": "origin/main"}):
     assert run_action(MET, **mistake)[0] == 2, mistake
+
+assert not seen_by_gh("calls"), "the comment is off by default"
+for value in ("yes", "True", ""):
+    assert run_action(MET, comment=value)[0] == 2 and not seen_by_gh("calls"), value
+
+
+def comment_on(designs, wanted, warning=None, **changes):
+    """Runs the action with a comment, checks its status and its warnings, and returns the summary of the job."""
+    status, folder = run_action(designs, comment="true", **changes)
+    warnings = re.findall(r"^::warning::.*", (folder / "log").read_text(encoding="utf-8"), re.MULTILINE)
+    assert status == wanted and len(warnings) == bool(warning), (changes, status, warnings)
+    assert not warning or warning in warnings[0], warnings
+    summary = folder / "verdicts.md"
+    return summary.read_text(encoding="utf-8") if summary.exists() else None
+
+
+def texts():
+    """The comments without their first lines."""
+    return [one["body"].partition("\n")[2] for one in seen_by_gh("comments")]
+
+
+# Each of these steps creates a comment of its own, and edits it in its next run.
+STEPS = [{}, {"arguments": "designs/*.yaml"}, {"variables": {"GITHUB_JOB": "other"}}, {"token": "of-ann"},
+         {"command": "compare", "base": "origin/main"}]
+summaries = [comment_on(MET, 0, **changes) for changes in STEPS]
+assert texts() == summaries and all(summaries)
+for index, changes in enumerate(STEPS):
+    summaries[index] = comment_on(MISSED, 1, **changes)
+    assert texts() == summaries and "missed" in summaries[index].lower(), changes
+summary = comment_on(MET, 1, command="compare", arguments="designs/*.yaml\n--set=web.on.browse[0].work=5ms")
+assert texts() == [*summaries, summary] and "worse" in summary.lower()
+
+# Quotes and copies of the comment stay as they are, and push the real one to the second page.
+own = seen_by_gh("comments")[0]
+assert re.match(r"<!-- napkin \w+ -->\n", own["body"]), own
+others = [own | {"kind": "User", "login": "bob"}, own | {"body": "> " + own["body"]}]
+reset_gh([*others, own])
+assert [comment_on(MET, 0)] == texts()[2:] and seen_by_gh("comments")[:2] == others
+
+# A run without verdicts says so in the comment.
+reset_gh()
+for designs in ({}, MET):  # the step refuses the pattern, and napkin the option
+    comment_on(designs, 2, arguments="designs/*.yaml\n--no-such-option")
+    assert len(texts()) == 1 and "status 2" in texts()[0], texts()
+reset_gh([own])
+comment_on({}, 2)
+assert len(texts()) == 1 and "status 2" in texts()[0], "the verdicts of the earlier run still stand"
+
+# A long summary is cut at the end of a line, and napkin's status is kept whatever it is.
+write_program(top / "wordy/napkin", f"""#!{sys.executable}
+import os, pathlib, sys
+assert "of-the-job" not in os.environ.values()
+pathlib.Path(sys.argv[-1]).write_text(("\\u20ac" * 50 + "\\n") * 2000, encoding="utf-8")
+sys.exit(3)
+""")
+reset_gh()
+summary = comment_on(MET, 3, package="", variables={"PATH": f"{top / 'wordy'}:{os.environ['PATH']}"})
+note, kept = texts()[0].split("\n\n")
+assert "cut short" in note and summary.startswith(kept) and kept.endswith("\n") and len(summary) > 65536
+
+(top / "without-gh").mkdir()
+for name in "bash git mktemp rm curl sha256sum tar gzip sed sort".split():
+    (top / "without-gh" / name).symlink_to(shutil.which(name))
+for earlier, refused, warning, changes in (
+        ([], ["GET"], "403", {}), ([], ["POST"], "403", {}), ([own], ["PATCH"], "403", {}),
+        ([], [], "no pull request", {"pull_request": ""}), ([], [], "no number", {"pull_request": "seven"}),
+        ([], [], "OWNER/NAME", {"repository": "designs"}), ([], [], "token", {"token": ""}),
+        ([], [], "gh is not on the path", {"variables": {"PATH": str(top / "without-gh")}})):
+    for expectation, wanted in ((MET, 0), (MISSED, 1)):
+        reset_gh(earlier, refused)
+        assert comment_on(expectation, wanted, warning, **changes)
+        assert seen_by_gh("comments") == earlier and bool(seen_by_gh("calls")) == bool(refused), (refused, changes)
 
 # The guide's way from an empty repository to an accepted change.
 reading = (source / "docs/guides/reading.md").read_text(encoding="utf-8")
