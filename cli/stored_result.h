@@ -24,6 +24,8 @@ struct ComparedSide {
   std::shared_ptr<const RunResult> result{};          ///< null for a stored result
   std::string later_overload{};                       ///< the text of that notice, if it has one
   std::shared_ptr<const LaterCourse> later_course{};  ///< null unless it has run on
+  std::vector<std::string> named{};  ///< the measures of objectives and limits that it can have
+  std::uint64_t events = 0;          ///< of all runs that it took
 };
 
 /// Reads result.json in a result folder. Values get their present names. Throws FileError.

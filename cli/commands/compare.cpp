@@ -32,6 +32,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/base/text.h"
 #include "sim/measure/comparison.h"
 #include "sim/measure/comparison_gate.h"
 #include "sim/stats/analysis/clusters.h"
@@ -167,7 +168,9 @@ int compare(const CompareArguments& arguments) {
       text.gate.verdict == Verdict::kMet) {
     text.gate.verdict = Verdict::kInconclusive;
   }
-  const auto& [before, after, changes, incomparable] = sides;
+  const ComparedSide& before = sides.before;
+  const ComparedSide& after = sides.after;
+  const std::vector<Change>& changes = sides.changes;
   const auto components = [](const ComparedSide& side) {
     return collected(side.run.loads, &reports::html::ComparedRun::Load::component);
   };
@@ -180,7 +183,7 @@ int compare(const CompareArguments& arguments) {
   const std::string json = reports::comparison_json(text, changes);
   std::fputs((arguments.json ? json : reports::comparison_summary(text, changes, options)).c_str(),
              stdout);
-  explain_incomparable(incomparable, arguments);
+  explain_incomparable(sides.incomparable, arguments);
   const int saved =
       save(folder,
            {{"comparison.json", json},
@@ -202,6 +205,9 @@ int compare_any(CompareArguments arguments) {
   if (arguments.settings.empty() || !arguments.second.empty() || !arguments.base.empty()) {
     arguments.settings =
         joined(std::move(arguments.settings), std::exchange(arguments.of_both, {}));
+  }
+  if (arguments.base.empty() && !arguments.accept.empty()) {
+    return refuse("--accept needs --base", "add --base origin/main");
   }
   if (arguments.base.empty() && (is_recording(arguments.first) || is_recording(arguments.second))) {
     return compare_recordings(arguments);
@@ -245,6 +251,14 @@ void add_base_options(Command& command, CompareArguments& arguments) {
               &arguments.junit,
               "With --base or traces: write it as JUnit XML",
               {.type = "FILE"});
+  command.add("--accept",
+              &arguments.accept,
+              "With --base: add the failed rows to napkin.accepted",
+              {.type = "REASON", .check = [](const std::string& text) {
+                 return std::string(trimmed(text).empty() || printable(text) != text
+                                        ? "expected a reason on one line"
+                                        : "");
+               }});
   add_prices_option(command, arguments.prices);
 }
 

@@ -1,6 +1,7 @@
 #include "cli/compare/gate_rows.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <utility>
 
@@ -15,6 +16,7 @@
 #include "sim/measure/comparison_gate.h"
 #include "sim/measure/result_queries.h"
 #include "sim/measure/run_states.h"
+#include "sim/model/levers.h"
 #include "sim/scenario/bases.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -66,16 +68,67 @@ void add_weakened(const std::vector<Expectation>& before,
   }
 }
 
-/// The longest first.
-std::vector<Duration> fault_lengths(const ScenarioPlan& plan) {
+/// The lengths of the faults that act in a window, the longest first. The end of a run shortens
+/// only a fault that has an end.
+std::vector<Duration> fault_lengths(const ScenarioPlan& plan, const TimeWindow& window = {}) {
+  const Time end = plan.keys.run.duration;
   std::vector<Duration> lengths;
   for (const TimelineEntry& entry : plan.keys.timeline) {
-    if (!entry.kind->traits.is_planned) {
-      lengths.push_back(entry.when.lasting.value_or(Duration::max()));
+    const Time at = entry.when.at.value_or(Time{0});
+    const Duration length =
+        entry.when.lasting ? std::min(*entry.when.lasting, end - at) : Duration::max();
+    const bool repeats = entry.when.every || entry.when.mtbf;
+    if (!entry.kind->traits.is_planned && at < window.end.value_or(end) &&
+        (repeats || length > window.start.value_or(plan.keys.run.warm_up.length) - at)) {
+      lengths.push_back(length);
     }
   }
   std::ranges::sort(lengths, std::greater());
   return lengths;
+}
+
+/// Empty unless a window of an objective has lost a fault.
+std::string emptied_window(const ScenarioPlan& before, const ScenarioPlan& after) {
+  for (const Expectation& old : before.expectations) {
+    if (fault_lengths(after, old.measure.window).size() <
+        fault_lengths(before, old.measure.window).size()) {
+      return "moved out of the window of " + old.name.text;
+    }
+  }
+  return "";
+}
+
+/// True if the measure counts breaches of a promise about data, which this key of the component may
+/// give up.
+bool rests_on(const Expectation& objective, const Lever& lever, const ScenarioPlan& plan) {
+  const std::string& function = objective.measure.function;
+  const std::string& target = objective.name.target;
+  const bool is_about_it = target.substr(0, target.find_first_of(".[")) ==
+                           lever.component.substr(0, lever.component.find('.'));
+  if (is_among(function, "lost duplicated")) {
+    return is_about_it &&
+           !is_among(lever.key.substr(lever.key.rfind('.') + 1), "read_from r read_repair");
+  }
+  // A checker judges the answers of the whole system.
+  const ScenarioPlan::Part* const part = plan.find_part(lever.component);
+  return is_about_correctness({.measure = objective.name}) &&
+         (function == "violations" ? is_about_it
+                                   : part != nullptr && part->plan.profile.sources.empty());
+}
+
+/// The declared change that leads from the value of `old` to that of `now`, if it weakens a
+/// guarantee; else null.
+const LeverMove* weakening(const Lever& old, const Lever* now) {
+  const std::string text = now == nullptr ? "null" : now->text();
+  const Parsed<Quantity> first = parse_quantity(old.text(), old.unit);
+  const Parsed<Quantity> second = parse_quantity(text, old.unit);
+  return find_in(old.moves, true, [&](const LeverMove& move) {
+    const bool fits =
+        move.way == LeverMove::Way::kLess   ? first && second && second->value < first->value
+        : move.way == LeverMove::Way::kMore ? first && second && second->value > first->value
+                                            : move.value == text;
+    return move.weakens && fits;
+  });
 }
 
 std::optional<Finding> refused_overload(const RunResult& result) {
@@ -94,7 +147,7 @@ bool is_refused(const RunResult& result, const std::string& objective) {
   return own != nullptr && own->invalid;
 }
 
-Verdict usual_verdict(const Change& change, double& times_longer) {
+Verdict usual_verdict(const Change& change, const std::vector<Change>& all, double& times_longer) {
   constexpr double kCostlierMax = 1.1;
   constexpr double kHeadroomKept = 0.8;
   constexpr double kHeadroomNoise = 0.03;
@@ -105,9 +158,18 @@ Verdict usual_verdict(const Change& change, double& times_longer) {
             : change.second < std::min(kHeadroomKept * change.first, change.first - kHeadroomNoise);
     return is_worse ? Verdict::kMissed : Verdict::kMet;
   }
-  const GateVerdict gate = judge_changes({change});
+  const GateVerdict gate = judge_change(change, all);
   times_longer = gate.times_longer;
   return change.measure.function == "utilisation" ? Verdict::kMet : gate.verdict;
+}
+
+bool is_always_shown(const Change& change) {
+  const bool is_zero = change.first == 0 && change.second == 0;
+  if (change.is_of_event() || change.name.ends_with(std::string(kOutsideOutages) + ")")) {
+    return !is_zero;
+  }
+  return change.is_named || is_among(change.name, "cost headroom") ||
+         is_among(change.measure.function, "p50 p99 error_rate");
 }
 
 }  // namespace
@@ -144,6 +206,31 @@ std::vector<GateRow> weakened_tests(const ScenarioPlan& before, const ScenarioPl
                     static_cast<double>(now.size())});
   } else if (!std::equal(old.begin(), old.end(), now.begin(), std::less_equal())) {
     rows.push_back({"faults", Verdict::kMissed, "shortened"});
+  } else if (const std::string moved = emptied_window(before, after); !moved.empty()) {
+    rows.push_back({"faults", Verdict::kMissed, moved});
+  }
+  return rows;
+}
+
+std::vector<GateRow> lost_guarantees(const ScenarioPlan& before, const ScenarioPlan& after) {
+  const std::vector<Lever> now = levers_of(SystemModel(after));
+  std::vector<GateRow> rows;
+  for (const Lever& old : levers_of(SystemModel(before))) {
+    const Lever* const same = find_in(now, old.key, &Lever::key);
+    const LeverMove* const move = weakening(old, same);
+    for (const Expectation& objective : after.expectations) {
+      const std::string name = "guarantee " + objective.text;
+      if (move != nullptr && rests_on(objective, old, after) &&
+          find_in(rows, name, &GateRow::name) == nullptr) {
+        rows.push_back({name,
+                        Verdict::kInconclusive,
+                        fmt::format("{} is now {}{}{}; these runs need not show that",
+                                    old.key,
+                                    same == nullptr ? "absent" : same->text(),
+                                    move->risk.empty() ? "" : ", so ",
+                                    move->risk)});
+      }
+    }
   }
   return rows;
 }
@@ -184,12 +271,13 @@ std::vector<GateRow> lost_service(const RunResult& before, const RunResult& afte
 }
 
 std::vector<GateRow> judged_values(const std::vector<Change>& changes,
+                                   const std::vector<std::string>& unmeasured,
                                    const std::vector<ChangeLimit>& limits) {
   std::vector<GateRow> rows;
   for (const Change& change : changes) {
     GateRow row{change.name, Verdict::kMet, "", change.unit, change.first, change.second};
     const bool has_limit = find_in(limits, change.name, &ChangeLimit::value) != nullptr;
-    row.verdict = has_limit ? Verdict::kMet : usual_verdict(change, row.times_longer);
+    row.verdict = has_limit ? Verdict::kMet : usual_verdict(change, changes, row.times_longer);
     for (const ChangeLimit& limit : limits) {
       const LimitVerdict own =
           limit.value == change.name ? judge_limit(limit, changes) : LimitVerdict{Verdict::kMet};
@@ -197,10 +285,18 @@ std::vector<GateRow> judged_values(const std::vector<Change>& changes,
                                                                                     : own.verdict;
       row.times_longer = std::max(row.times_longer, own.times_longer);
     }
-    if (has_limit || row.verdict != Verdict::kMet || is_among(change.name, "cost headroom") ||
-        is_among(change.measure.function, "p50 p99 error_rate")) {
+    row.is_compared = !change.is_unmeasured();
+    row.is_better = change.verdict == ChangeVerdict::kBetter && change.relative() > kWorseMax;
+    if (const Estimate& noise = change.difference;
+        noise.has_interval() && std::isfinite(*noise.highest - *noise.lowest)) {
+      row.margin = (*noise.highest - *noise.lowest) / 2;
+    }
+    if (has_limit || row.verdict != Verdict::kMet || is_always_shown(change)) {
       rows.push_back(std::move(row));
     }
+  }
+  for (const std::string& name : unmeasured) {
+    rows.push_back({.name = name, .verdict = Verdict::kInconclusive, .is_compared = false});
   }
   return rows;
 }

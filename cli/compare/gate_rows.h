@@ -14,15 +14,21 @@ namespace napkin::cli {
 [[nodiscard]] std::vector<reports::GateRow> weakened_tests(const ScenarioPlan& before,
                                                            const ScenarioPlan& after);
 
+/// The objectives on data whose guarantee a changed setting gives up.
+[[nodiscard]] std::vector<reports::GateRow> lost_guarantees(const ScenarioPlan& before,
+                                                            const ScenarioPlan& after);
+
 /// Removed operations, and the objectives that are not met. One that was not met before fails no
 /// gate, unless it has become a miss. `before` is empty for a new design.
 [[nodiscard]] std::vector<reports::GateRow> lost_service(const RunResult& before,
                                                          const RunResult& after);
 
 /// The main values, and the others that do not pass. A limit replaces the usual rule of its value.
-/// Throws std::invalid_argument.
-[[nodiscard]] std::vector<reports::GateRow> judged_values(const std::vector<Change>& changes,
-                                                          const std::vector<ChangeLimit>& limits);
+/// See Sides for `unmeasured`. Throws std::invalid_argument.
+[[nodiscard]] std::vector<reports::GateRow> judged_values(
+    const std::vector<Change>& changes,
+    const std::vector<std::string>& unmeasured,
+    const std::vector<ChangeLimit>& limits);
 
 /// The unused share of the busiest resource, at the peak of a curve. It comes from the mean of the
 /// run, because the busiest second is mostly noise.

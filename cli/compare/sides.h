@@ -13,6 +13,17 @@
 
 namespace napkin::cli {
 
+/// How a side differs from its file.
+struct SideVariant {
+  Node root{};  ///< takes the place of its tree; may be absent
+  std::vector<std::string> settings{};
+  bool runs_on = true;  ///< false: another run judges what follows its end
+};
+
+/// Throws ScenarioError.
+[[nodiscard]] LoadedScenario load_variant(const ScenarioArguments& scenario,
+                                          const SideVariant& variant);
+
 /// Arguments of `napkin compare`. Each side is a result folder, or a scenario to run.
 struct CompareArguments {
   std::string first;
@@ -36,6 +47,11 @@ struct CompareArguments {
   std::vector<std::string> facts{};
   std::vector<std::string> facts_before{};
   std::vector<std::string> facts_after{};
+  std::string accept{};  ///< the reason of `--accept`
+  // What `--base` adds for one design.
+  SideVariant of_first{};
+  SideVariant of_second{};
+  std::vector<std::string> objectives{};  ///< of both versions
 };
 
 /// Both sides and their differences.
@@ -44,6 +60,9 @@ struct Sides {
   ComparedSide after;
   std::vector<Change> changes{};
   std::vector<std::string> incomparable{};
+  /// The measures of objectives and limits that both designs have, and some of their runs lack.
+  std::vector<std::string> unmeasured{};
+  std::uint64_t events = 0;  ///< also of the runs that these have replaced
 
   [[nodiscard]] int status() const { return worse_of(before.status, after.status); }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planning/estimate_lines.h"
 #include "sim/base/numbers.h"
@@ -32,9 +33,10 @@ std::string state_word(DesignState state) {
 }
 
 std::string gate_value(const GateRow& row, const std::optional<double>& value) {
-  return !value               ? "-"
-         : row.name == "cost" ? planning::amount(*value, row.unit)
-                              : with_unit(*value, row.unit);
+  return !value                   ? "-"
+         : row.unit == "requests" ? with_prefix(std::round(*value))
+         : row.name == "cost"     ? planning::amount(*value, row.unit)
+                                  : with_unit(*value, row.unit);
 }
 
 std::string gate_change(const GateRow& row) {
@@ -51,7 +53,57 @@ std::string gate_change(const GateRow& row) {
                            row.unit == "ratio" ? " points" : "%");
 }
 
+/// In the unit of the change.
+std::string gate_margin(const GateRow& row) {
+  const double size = row.unit == "ratio" ? 1 : row.before.value_or(0);
+  const double margin = size > 0 ? 100 * row.margin.value_or(0) / size : 0;
+  return gate_change(row).empty() || margin < 0.05
+             ? ""
+             : fmt::format("±{:.{}f}", margin, margin < 10 ? 1 : 0);
+}
+
+std::string row_word(const GateRow& row) {
+  return !row.accepted.empty()                              ? "accepted"
+         : !row.is_compared && row.verdict == Verdict::kMet ? "not compared"
+                                                            : gate_word(row.verdict);
+}
+
+/// "Changed: a, b, and 3 more keys." Empty without any.
+std::string list_sentence(const std::string& label, std::vector<std::string> items) {
+  constexpr std::size_t kNamedMax = 6;
+  if (items.size() > kNamedMax) {
+    const std::string rest = fmt::format("and {} more", items.size() - kNamedMax + 1);
+    items.resize(kNamedMax - 1);
+    items.push_back(rest);
+  }
+  return items.empty() ? "" : fmt::format("{}: {}.", label, fmt::join(items, "; "));
+}
+
+void add_summary(const GatedDesign& design, Findings& answer) {
+  answer.say(list_sentence("Renamed", design.renames));
+  answer.say(list_sentence("Changed", design.changes));
+  if (const std::string test = list_sentence("The test has changed", design.test_changes);
+      !test.empty()) {
+    answer.say(
+        fmt::format("{} Both versions took the {} test for the values below, and each its own for "
+                    "the objectives.",
+                    test,
+                    design.takes_old_test ? "old" : "new"));
+  }
+  answer.say(design.cause);
+  answer.say(
+      list_sentence("Cost a month", collected(design.costs, [&design](const CostChange& one) {
+                      return fmt::format("{} from {} to {}",
+                                         one.component,
+                                         planning::amount(one.before, design.currency),
+                                         planning::amount(one.after, design.currency));
+                    })));
+}
+
 std::string row_sentence(const GateRow& row) {
+  if (!row.is_compared) {
+    return "not compared, because neither version has a value in each run";
+  }
   return row.change.empty()
              ? fmt::format("from {} to {}", gate_value(row, row.before), gate_value(row, row.after))
              : row.change;
@@ -62,19 +114,25 @@ Table design_table(const GatedDesign& design) {
                {"what", Table::Align::kLeft, 24},
                {"before", Table::Align::kRight},
                {"after", Table::Align::kRight},
-               {"change", Table::Align::kRight, 0, true}});
+               {"change", Table::Align::kRight, 0, true},
+               {"", Table::Align::kLeft, 0, true}});
   for (const GateRow& row : design.rows) {
     const Table::Cell verdict =
-        !row.accepted.empty()             ? Table::Cell{"accepted", Colour::kYellow}
-        : row.verdict == Verdict::kMissed ? Table::Cell{"FAILED", Colour::kRed}
-        : row.verdict == Verdict::kMet    ? Table::Cell{"passed"}
-                                          : Table::Cell{"undecided", Colour::kYellow};
+        !row.accepted.empty()                           ? Table::Cell{"accepted", Colour::kYellow}
+        : row.verdict == Verdict::kMissed               ? Table::Cell{"FAILED", Colour::kRed}
+        : row.verdict == Verdict::kMet && row.is_better ? Table::Cell{"better", Colour::kGreen}
+        : row.verdict == Verdict::kMet                  ? Table::Cell{row_word(row)}
+                                                        : Table::Cell{"undecided", Colour::kYellow};
     const bool is_word = !row.change.empty() && row.change.find(' ') == std::string::npos;
     table.add_row({verdict,
                    {printable(row.name)},
                    {printable(gate_value(row, row.before))},
                    {is_word ? row.change : printable(gate_value(row, row.after))},
-                   {gate_change(row)}});
+                   {gate_change(row)},
+                   {gate_margin(row)}});
+    if (!row.is_compared && row.verdict != Verdict::kMet) {
+      table.add_note(row_sentence(row));
+    }
     if (!row.change.empty() && !is_word) {
       table.add_note(printable(row.change));
     }
@@ -122,6 +180,10 @@ Findings findings_of(const GateReport& report) {
   for (const std::string& note : report.notes) {
     answer.say(note);
   }
+  const auto is_by_noise = [](const GateRow& row) {
+    return row.counted() == Verdict::kInconclusive && row.is_compared && row.name != "base" &&
+           !row.name.starts_with("guarantee ");
+  };
   std::vector<std::string> lines;
   for (const GatedDesign& design : report.designs) {
     if (design.state == DesignState::kUnchanged && design.old_file.empty()) {
@@ -135,12 +197,13 @@ Findings findings_of(const GateReport& report) {
     answer.say(design.error.empty()
                    ? ""
                    : "Not judged: " + design.error.substr(0, design.error.find('\n')));
+    add_summary(design, answer);
     answer.add(design_table(design));
     for (const std::string& note : design.notes) {
       answer.note(note);
     }
     answer.note(design.verdict() == Verdict::kInconclusive && design.error.empty() &&
-                        find_in(design.rows, "base", &GateRow::name) == nullptr
+                        std::ranges::any_of(design.rows, is_by_noise)
                     ? "More --effort, or a longer run.duration, may decide."
                     : "");
     for (const GateRow& row : design.rows) {
@@ -153,7 +216,8 @@ Findings findings_of(const GateReport& report) {
   if (!lines.empty()) {
     answer.begin_section("If a change is wanted");
     answer.say(
-        fmt::format("Add its line to {} at the top of the repository, with the reason after the #.",
+        fmt::format("Run this command again with --accept \"REASON\", or add these lines to {} at "
+                    "the top of the repository, with the reason after the #.",
                     kAcceptedFile));
   }
   for (const std::string& line : lines) {
@@ -175,10 +239,21 @@ Json json_of(const GateReport& report) {
                         {"change", one.change},
                         {"name", one.name},
                         {"unit", one.unit},
-                        {"verdict", one.accepted.empty() ? gate_word(one.verdict) : "accepted"}};
+                        {"is_better", one.is_better},
+                        {"margin", one.margin},
+                        {"verdict", row_word(one)}};
   };
-  const auto design = [&row](const GatedDesign& one) -> Json {
-    return Json::Object{{"error", one.error},
+  const auto cost = [](const CostChange& one) -> Json {
+    return Json::Object{{"after", one.after}, {"before", one.before}, {"component", one.component}};
+  };
+  const auto design = [&](const GatedDesign& one) -> Json {
+    return Json::Object{{"cause", one.cause},
+                        {"changes", one.changes},
+                        {"costs", collected(one.costs, cost)},
+                        {"renames", one.renames},
+                        {"runs", one.runs},
+                        {"test_changes", one.test_changes},
+                        {"error", one.error},
                         {"file", one.file},
                         {"notes", one.notes},
                         {"old_file", one.old_file},
@@ -186,7 +261,12 @@ Json json_of(const GateReport& report) {
                         {"state", state_word(one.state)},
                         {"verdict", gate_word(one.verdict())}};
   };
+  std::uint64_t events = 0;
+  for (const GatedDesign& one : report.designs) {
+    events += one.events;
+  }
   return Json::Object{{"base", report.ref},
+                      {"events", events},
                       {"commit", report.commit},
                       {"designs", collected(report.designs, design)},
                       {"notes", report.notes},
@@ -197,7 +277,12 @@ Json json_of(const GateReport& report) {
 std::vector<CheckedScenario> as_checked(const GateReport& report) {
   return collected(report.designs, [](const GatedDesign& design) {
     CheckedScenario checked{design.file, {}, design.error};
+    checked.result.seed = design.seed;
+    checked.result.replications = design.runs;
     for (const GateRow& row : design.rows) {
+      if (!row.is_compared && row.verdict == Verdict::kMet) {
+        continue;  // it is no passed test
+      }
       checked.result.expectations.push_back(
           {.text = row.name + (row.accepted.empty() ? "" : " (accepted: " + row.accepted + ")"),
            .position = {design.file},

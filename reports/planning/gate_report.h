@@ -24,10 +24,20 @@ struct GateRow {
   std::string unit{};
   std::optional<double> before{};
   std::optional<double> after{};
-  std::string accepted{};   ///< the team's reason; the verdict then does not count
-  double times_longer = 0;  ///< about how much more data would decide
+  std::string accepted{};          ///< the team's reason; the verdict then does not count
+  double times_longer = 0;         ///< about how much more data would decide
+  bool is_compared = true;         ///< false: neither version has a value
+  bool is_better = false;          ///< certainly
+  std::optional<double> margin{};  ///< half the 95% interval of the change
 
   [[nodiscard]] Verdict counted() const { return accepted.empty() ? verdict : Verdict::kMet; }
+};
+
+/// A month, in the currency of the prices.
+struct CostChange {
+  std::string component{};
+  double before = 0;
+  double after = 0;
 };
 
 struct GatedDesign {
@@ -38,8 +48,18 @@ struct GatedDesign {
   State state = State::kChanged;
   std::vector<GateRow> rows{};
   std::vector<std::string> notes{};
-  std::string error{};  ///< why it was not judged
-  std::string doubt{};  ///< a clause for the headline
+  std::string error{};                      ///< why it was not judged
+  std::string doubt{};                      ///< a clause for the headline
+  std::vector<std::string> renames{};       ///< "db to store"
+  std::vector<std::string> changes{};       ///< "cache.capacity from 2k to 200"
+  std::vector<std::string> test_changes{};  ///< likewise, of the load, the faults and the run
+  bool takes_old_test = true;               ///< else both versions took the new one
+  std::string cause{};                      ///< sentences about a failed row
+  std::vector<CostChange> costs{};
+  std::string currency{};  ///< as the unit of a row
+  std::uint64_t seed = 0;
+  std::uint32_t runs = 0;    ///< of each version
+  std::uint64_t events = 0;  ///< without the trials of losses
 
   [[nodiscard]] Verdict verdict() const;
 };

@@ -297,8 +297,15 @@ double Change::relative() const {
   return first == 0 ? std::numeric_limits<double>::infinity() : size / std::abs(first);
 }
 
+bool Change::is_unmeasured() const {
+  return std::isinf(first) && std::isinf(second);
+}
+
 Direction direction_of(std::string_view name) {
   const std::string_view function = name.substr(0, name.find('('));
+  if (function == kOutage || function == kHarmed) {
+    return Direction::kLowerIsBetter;
+  }
   const std::optional<MeasureInfo> measure =
       percentile_level(function) ? percentile_measure(function) : find_measure(function);
   return measure ? measure->direction : Direction::kNeither;

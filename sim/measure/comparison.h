@@ -13,6 +13,11 @@
 
 namespace napkin {
 
+/// Parts of the names of the values that only a comparison has, see sim/run/compared_values.h.
+inline constexpr std::string_view kOutage = "outage";
+inline constexpr std::string_view kHarmed = "harmed";
+inline constexpr std::string_view kOutsideOutages = ", outside outages";
+
 /// The part of a result that a comparison needs.
 struct ComparedResult {
   /// The clusters within the runs, for results with few replications.
@@ -60,6 +65,15 @@ struct Change {
   Estimate joint{};
   /// The same with ends that each hold with 99%, for the proof that a limit is kept.
   Estimate bounds{};
+  bool is_named = false;  ///< by an objective or a limit
+
+  /// True for the outage of an event, or the requests that it has harmed.
+  [[nodiscard]] bool is_of_event() const {
+    return measure.function == kOutage || measure.function == kHarmed;
+  }
+
+  /// True for a percentile that falls among failed requests on both sides, at least in some runs.
+  [[nodiscard]] bool is_unmeasured() const;
 
   /// The difference relative to the first value; infinite if that is 0.
   [[nodiscard]] double relative() const;

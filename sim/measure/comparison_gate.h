@@ -23,9 +23,13 @@ struct GateVerdict {
   double times_longer = 0;  ///< about how much more data would decide; 0 if that is not known
 };
 
-/// The main values are the mean, p50, p99, rate and error rate of each operation. Other values can
-/// fail the gate. They leave it undecided only if they look much worse and have no interval.
+/// The main values are the mean, p50, p99, rate and error rate of each operation, the named ones,
+/// and those of each event. Other values can fail the gate. They leave it undecided only if they
+/// look much worse and have no interval.
 [[nodiscard]] GateVerdict judge_changes(const std::vector<Change>& changes);
+
+/// The same for one value of the table `all`.
+[[nodiscard]] GateVerdict judge_change(const Change& change, const std::vector<Change>& all);
 
 /// How much more data would move an end of the interval of `change` across `limit`.
 [[nodiscard]] double times_to_decide(const Estimate& change, double limit);

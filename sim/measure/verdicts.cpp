@@ -173,6 +173,12 @@ void judge_expectations(const std::vector<Expectation>& expectations,
   }
 }
 
+std::optional<double> value_in(const RunResult& replication, const Expectation& expectation) {
+  const PooledEvidence evidence(std::span(&replication, 1), expectation.measure);
+  const std::optional<Estimate> level = extreme_of_level(evidence, expectation.comparison);
+  return level ? level->value : evidence.value();
+}
+
 void add_spreads(const std::vector<Expectation>& expectations,
                  std::span<const RunResult> replications,
                  RunResult& result) {
@@ -184,9 +190,7 @@ void add_spreads(const std::vector<Expectation>& expectations,
     const Expectation& expectation = expectations[index];
     RunSpread spread;
     for (std::size_t run = 0; run < replications.size(); ++run) {
-      const PooledEvidence evidence(replications.subspan(run, 1), expectation.measure);
-      const std::optional<Estimate> level = extreme_of_level(evidence, expectation.comparison);
-      if (const std::optional<double> value = level ? level->value : evidence.value()) {
+      if (const std::optional<double> value = value_in(replications[run], expectation)) {
         spread.lowest = spread.runs == 0 ? *value : std::min(spread.lowest, *value);
         spread.highest = spread.runs == 0 ? *value : std::max(spread.highest, *value);
         ++spread.runs;

@@ -18,6 +18,10 @@ void judge_expectations(const std::vector<Expectation>& expectations,
                         RunResult& result,
                         double confidence = 0.95);
 
+/// The value that an objective would judge in one run; nothing without samples.
+[[nodiscard]] std::optional<double> value_in(const RunResult& replication,
+                                             const Expectation& expectation);
+
 /// Sets `spread` of the verdicts that `judge_expectations` has added to `result`.
 void add_spreads(const std::vector<Expectation>& expectations,
                  std::span<const RunResult> replications,

@@ -20,6 +20,7 @@
 #include "sim/run/bottleneck.h"
 #include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
+#include "sim/run/compared_values.h"
 #include "sim/run/equal_servers.h"
 #include "sim/run/intentions.h"
 #include "sim/run/lasting_draws.h"
@@ -277,6 +278,9 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   }
   for (std::size_t index = 0; index < replications.size(); ++index) {
     result.replicated[index].values = values_of(replications[index]);
+    if (plan.compared) {
+      add_compared_values(plan, replications[index], result.replicated[index].values);
+    }
   }
   judge_expectations(plan.expectations, replications, result);
   add_spreads(plan.expectations, replications, result);

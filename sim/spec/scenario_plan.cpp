@@ -27,6 +27,9 @@ std::vector<const Measure*> ScenarioPlan::measures() const {
   if (until) {
     by_text.emplace(to_text(until->measure), &until->measure);
   }
+  for (std::size_t index = 0; compared && index < compared->size(); ++index) {
+    by_text.emplace(to_text((*compared)[index].measure), &(*compared)[index].measure);
+  }
   std::vector<const Measure*> measures;
   measures.reserve(by_text.size());
   for (const auto& [text, measure] : by_text) {

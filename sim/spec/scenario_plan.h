@@ -76,13 +76,17 @@ struct ScenarioPlan {
   /// faults; in a user's timeline, such a fault is a mistake.
   bool allows_empty_places = false;
 
+  /// Set for a side of a comparison. Each replication then also has the values of these measures,
+  /// which are not judged, and those of each event of the timeline; see compared_values.h.
+  std::optional<std::vector<Expectation>> compared{};
+
   [[nodiscard]] const Part* find_part(std::string_view name) const;
 
   /// The reason why the mean latency of `operation` has no valid confidence interval: a
   /// distribution without variance on the path of its requests. Empty if there is none.
   [[nodiscard]] std::string mean_withheld(const std::string& operation) const;
 
-  /// The measures of all objectives, claims and the precision goal, each once.
+  /// The measures of all objectives, claims, the precision goal and a comparison, each once.
   [[nodiscard]] std::vector<const Measure*> measures() const;
 
   /// The full names of all parts.

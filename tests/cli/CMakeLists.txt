@@ -157,6 +157,8 @@ napkin_add_sampled_test(CommandLine.AdvisesWhatAnEngineerWould
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/advice.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RemediesTryWhatTheUserWrote
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/remedies.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(CommandLine.ReviewsSeeWhatTheObjectivesSee
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/reviewed_changes.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.HaveTheUsualProtections
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Kinds.WarnOfTheirGaps
@@ -342,6 +344,7 @@ add_test(NAME Stores.AllHavePlansForTheirOperations
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/plans.py $<TARGET_FILE:napkin>)
 set_tests_properties(Stores.AllHavePlansForTheirOperations PROPERTIES LABELS long)
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 19 long 2000)
+napkin_add_generator(Generated.PullRequestsGetTheirVerdicts generators/edited_designs.py gate 4 long 60)
 napkin_add_generator(Generated.PrintedAdviceHelps generators/printed_advice.py gate 11 long 100)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 2 long 30)
 napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 4 long 40)

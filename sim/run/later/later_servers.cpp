@@ -85,6 +85,7 @@ void test_later_servers(const ScenarioPlan& plan,
   }
   skipping.claims.clear();
   skipping.until.reset();
+  skipping.compared.reset();
   skipping.skips_copies_before = kTimeMax;
   RunKeys& keys = skipping.keys.run;
   keys.warm_up = {.length = std::max(switched, result.warm_up)};

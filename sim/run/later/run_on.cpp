@@ -47,6 +47,7 @@ class PhaseFollower {
     later_.expectations = judge_.objectives();
     later_.claims.clear();
     later_.until.reset();
+    later_.compared.reset();
     later_.keys.run.trace = false;
     period_ = repeating_day(plan, written);
     later_.load_stays_from = period_ > 0s ? kTimeMax : written.duration;
