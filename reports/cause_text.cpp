@@ -374,7 +374,9 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
                        stop.cause == TimeCause::kNetwork ? "on the network to" : "at",
                        stop.at.component);
   }
-  return stop_text(result, stop) + usual_time_text(cause) +
+  VictimStop told = stop;
+  told.at.address = cause.kind == CauseKind::kWork ? cause.address : stop.at.address;
+  return stop_text(result, told) + usual_time_text(cause) +
          (cause.kind == CauseKind::kBreaker ? " after earlier failures" : "");
 }
 

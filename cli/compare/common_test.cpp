@@ -1,6 +1,8 @@
 #include "cli/compare/common_test.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <string>
 
 #include "cli/compare/tree_edits.h"
@@ -20,12 +22,14 @@ std::string flow_text(const Node& node) {
   return node ? yaml_text(node) : "";
 }
 
-/// The entries of the timeline that are planned changes, or else the others.
+/// The planned changes of a timeline, or else its faults and its changes of the load.
 std::vector<Node> entries_of(const ScenarioPlan& plan, const Node& root, bool are_planned) {
   const std::vector<Node> all = root.at("timeline").items();
   std::vector<Node> chosen;
   for (std::size_t index = 0; index < std::min(all.size(), plan.keys.timeline.size()); ++index) {
-    if (plan.keys.timeline[index].kind->traits.is_planned == are_planned) {
+    const TimelineEntry& entry = plan.keys.timeline[index];
+    if ((entry.kind->traits.is_planned && planning::load_factor_of(plan, entry) == 1) ==
+        are_planned) {
       chosen.push_back(all[index]);
     }
   }
@@ -50,6 +54,82 @@ Node with_load_of(Node users, const Node& other) {
                           : requests[index];
   }
   return with_key(users, "requests", Node::list(std::move(requests), users.at("requests").mark()));
+}
+
+/// The entries of `components` that are users, each with the operations that it calls.
+std::map<std::string, std::set<std::string>> users_of(const CompiledScenario& scenario) {
+  std::map<std::string, std::set<std::string>> users;
+  const SystemModel model(scenario.plan);
+  for (const ComponentModel& component : model.components()) {
+    const std::string name = component.key.substr(component.key.rfind('.') + 1);
+    if (const Node node = scenario.tree.root.at("components").at(name); node && component.load) {
+      users[name] = {flow_text(node.at("calls"))};
+      for (const Node& request : node.at("requests").items()) {
+        users[name].insert(flow_text(request.at("call")));
+      }
+      users[name].erase("");
+    }
+  }
+  return users;
+}
+
+/// A group that only one version has is a part of the load if the other's users call the same
+/// operations. Else it is a new job, and belongs to the design.
+Node components_with_load_of(const CompiledScenario& design, const CompiledScenario& other) {
+  Node components = design.tree.root.at("components");
+  const Node wanted = other.tree.root.at("components");
+  const auto own = users_of(design);
+  const auto others = users_of(other);
+  const auto is_load_in = [](const std::set<std::string>& calls, const auto& groups) {
+    return std::ranges::all_of(calls, [&groups](const std::string& call) {
+      return std::ranges::any_of(
+          groups, [&call](const auto& group) { return group.second.contains(call); });
+    });
+  };
+  for (const auto& [name, calls] : own) {
+    if (others.contains(name)) {
+      components = with_key(components, name, with_load_of(components.at(name), wanted.at(name)));
+    } else if (is_load_in(calls, others)) {
+      components = with_key(components, name, {});
+    }
+  }
+  for (const auto& [name, calls] : others) {
+    if (!components.at(name) && is_load_in(calls, own)) {
+      components = with_key(components, name, wanted.at(name));
+    }
+  }
+  return components;
+}
+
+/// The faults of `other`, and the planned changes of the design. A planned change that only `other`
+/// has tested it too.
+Node timeline_with_faults_of(const CompiledScenario& design, const CompiledScenario& other) {
+  const Node& own = design.tree.root;
+  const std::vector<Node> planned = entries_of(design.plan, own, true);
+  std::vector<Node> entries = joined(entries_of(other.plan, other.tree.root, false), planned);
+  for (const Node& entry : entries_of(other.plan, other.tree.root, true)) {
+    const auto order_of = [](const Node& one) { return flow_text(one.at("do")); };
+    if (entry.at("do") && find_in(planned, order_of(entry), order_of) == nullptr) {
+      entries.push_back(entry);
+    }
+  }
+  const auto texts_of = [](const std::vector<Node>& all) {
+    const std::vector<std::string> texts = collected(all, flow_text);
+    return std::multiset(texts.begin(), texts.end());
+  };
+  return texts_of(entries) == texts_of(own.at("timeline").items())
+             ? own.at("timeline")
+             : Node::list(std::move(entries), own.mark());
+}
+
+/// Without their inner calls.
+double sent_by_users(const ScenarioPlan& plan, Time since, Time until) {
+  const Traffic traffic = planning::traffic_between(plan, since, until);
+  double sum = 0;
+  for (const Traffic::Source& source : traffic.sources()) {
+    sum += source.per_second;
+  }
+  return sum;
 }
 
 double arrivals_per_second(const RunResult& result) {
@@ -96,23 +176,8 @@ std::optional<SideVariant> under_test_of(const CompiledScenario& design,
     run = with_key(run, key, wanted.at("run").at(key));
   }
   root = with_key(root, "run", run);
-  const std::vector<Node> faults = entries_of(other.plan, wanted, false);
-  if (collected(faults, flow_text) != collected(entries_of(design.plan, own, false), flow_text)) {
-    // The planned changes belong to the design.
-    root = with_key(root,
-                    "timeline",
-                    Node::list(joined(faults, entries_of(design.plan, own, true)), own.mark()));
-  }
-  const SystemModel model(design.plan);
-  for (const ComponentModel& component : model.components()) {
-    const std::string name = component.key.substr(component.key.rfind('.') + 1);
-    const Node users = root.at("components").at(name);
-    if (const Node old = wanted.at("components").at(name);
-        component.load && users && old.at("kind").text() == users.at("kind").text()) {
-      root = with_key(
-          root, "components", with_key(root.at("components"), name, with_load_of(users, old)));
-    }
-  }
+  root = with_key(root, "timeline", timeline_with_faults_of(design, other));
+  root = with_key(root, "components", components_with_load_of(design, other));
   SideVariant variant{.runs_on = false};
   // The quantities of the workload are calculated before a tree can be changed.
   if (wanted.at("workload") && flow_text(wanted.at("workload")) != flow_text(own.at("workload"))) {
@@ -133,12 +198,11 @@ std::vector<reports::GateRow> milder_test(const TakenTest& older, const TakenTes
   std::vector<reports::GateRow> rows;
   // Both loads cover the same time, so that a longer run does not dilute a spike.
   const auto load_of = [&older](const ScenarioPlan& plan) {
-    return planning::requests_of(
-        planning::traffic_between(plan, older.result.warm_up, older.result.duration));
+    return sent_by_users(plan, older.result.warm_up, older.result.duration);
   };
   const auto end_of_load = [](const TakenTest& test) {
-    return planning::requests_of(planning::traffic_between(
-        test.plan, test.result.duration - test.result.duration / 20, test.result.duration));
+    const Time end = test.result.duration;
+    return sent_by_users(test.plan, end - end / 20, end);
   };
   const auto add_load = [&rows](double before, double after, double share) {
     if (after < share * before && rows.empty()) {

@@ -195,6 +195,15 @@ std::vector<GateRow> weakened_tests(const ScenarioPlan& before, const ScenarioPl
       rows.push_back({"case " + row.name, Verdict::kMissed, "removed or changed"});
     }
   }
+  const auto order_of = [](const Node& entry) { return entry.at("do").text(); };
+  for (const Node& entry : before.root.at("timeline").items()) {
+    const std::string name = "event " + order_of(entry);
+    if (entry.at("do") &&
+        find_in(after.root.at("timeline").items(), order_of(entry), order_of) == nullptr &&
+        find_in(rows, name, &GateRow::name) == nullptr) {
+      rows.push_back({name, Verdict::kMissed, "removed"});
+    }
+  }
   const std::vector<Duration> old = fault_lengths(before);
   const std::vector<Duration> now = fault_lengths(after);
   if (now.size() < old.size()) {

@@ -10,7 +10,7 @@ namespace napkin::cli {
 
 /// A key with another value. An empty text stands for a key that is absent.
 struct ChangedKey {
-  std::string path;  ///< as for `--set`
+  std::string path;  ///< as for `--set`; for a removed event, its text
   std::string before;
   std::string after;
 };

@@ -1,5 +1,6 @@
 #include "sim/run/causes/contrast.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 
@@ -52,6 +53,15 @@ void compare_with_others(const RunResult& result,
     if (share > kMostOfAll && std::ssize(victims) >= kVictimsMin) {
       cause.missed_cache = cache;
     }
+  }
+  // The example has met one instance, which stands for the cause only if most victims have met it.
+  const auto is_there = [&cause](const Attribution* one) {
+    return one->stop != nullptr && one->stop->at.address == cause.address;
+  };
+  if (cause.kind == CauseKind::kWork &&
+      static_cast<double>(std::ranges::count_if(victims, is_there)) <=
+          kMostOfAll * static_cast<double>(victims.size())) {
+    cause.address.clear();
   }
   const Victim& victim = cause.victim.value();
   const auto* const operation =

@@ -7,7 +7,8 @@
 
 namespace napkin {
 
-/// Sets `missed_cache` and `usual_time` of a cause. `victims` are those that have it.
+/// Sets `missed_cache` and `usual_time` of a cause, and clears an address that only few victims
+/// have met. `victims` are those that have it.
 void compare_with_others(const RunResult& result,
                          const std::vector<const Attribution*>& victims,
                          Cause& cause);

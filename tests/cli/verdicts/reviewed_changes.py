@@ -106,6 +106,21 @@ class Review(Case):
                 self.propose(SMALL, old, new)
                 self.assertEqual(unpassed(self.compare(1, "--json")), [row])
 
+    def test_a_split_group_of_users_is_the_same_load(self):
+        second = "\n  phones: {kind: clients, arrivals: {poisson: 20/s}, calls: web.get, timeout: 500ms}\n  web:"
+        self.propose(SMALL, "40/s", "20/s", "\n  web:", second, "500ms", "0.5s")
+        self.assertEqual(self.compare(0, "--json")["changes"], [])
+        self.propose(SMALL, "40/s", "10/s", "\n  web:", second)
+        (row,) = [one for one in self.compare(1, "--json")["rows"] if one["verdict"] == "failed"]
+        self.assertEqual((row["name"], row["before"], row["after"]), ("load", 40, 30))
+
+    def test_a_removed_deployment_still_tests_the_design(self):
+        rolled = SMALL.replace("run:", "  - {at: 20s, do: web.roll}\nrun:")
+        self.propose(rolled, "  - {at: 20s, do: web.roll}\n", "")
+        report = self.compare(1, "--json")
+        self.assertIn("event web.roll", unpassed(report))
+        self.assertEqual(report["test_changes"], ["the event {at: 20s, do: web.roll} removed"])
+
     def test_the_new_design_takes_its_own_test(self):
         self.propose(SMALL, "40/s", "60/s")
         self.compare(0)
