@@ -253,7 +253,7 @@ void add_base_options(Command& command, CompareArguments& arguments) {
               {.type = "FILE"});
   command.add("--accept",
               &arguments.accept,
-              "With --base: add the failed rows to napkin.accepted",
+              "With --base: accept the rows that have not passed",
               {.type = "REASON", .check = [](const std::string& text) {
                  return std::string(trimmed(text).empty() || printable(text) != text
                                         ? "expected a reason on one line"

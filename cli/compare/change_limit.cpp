@@ -1,7 +1,6 @@
 #include "cli/compare/change_limit.h"
 
 #include <algorithm>
-#include <cmath>
 #include <stdexcept>
 
 #include "sim/base/nearest_name.h"
@@ -71,9 +70,6 @@ LimitVerdict judge_limit(const ChangeLimit& limit, const std::vector<Change>& ch
   const double most = limit_in(limit, *change);
   if (change->is_unmeasured()) {
     return {};
-  }
-  if (std::isinf(change->first)) {
-    return {limit.is_upper ? Verdict::kMet : Verdict::kMissed};  // it no longer fails
   }
   if (change->verdict == ChangeVerdict::kEqual) {
     return {(limit.is_upper ? 0 > most : 0 < most) ? Verdict::kMissed : Verdict::kMet};

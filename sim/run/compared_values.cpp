@@ -11,7 +11,6 @@
 #include "sim/measure/verdicts.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/run_episodes.h"
-#include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
@@ -45,16 +44,13 @@ void add_events(const ScenarioPlan& plan,
                 const RunResult& replication,
                 const std::vector<Episode>& episodes,
                 std::vector<NamedValue>& values) {
-  const Node written = plan.root.at("timeline");
   std::map<std::string, int> seen;
-  for (std::size_t entry = 0; entry < std::min(plan.keys.timeline.size(), written.items().size());
-       ++entry) {
-    const auto& verb = *plan.keys.timeline[entry].kind;
-    if (verb.traits.harm == Harm::kRepairs) {
+  for (std::size_t entry = 0; entry < plan.keys.timeline.size(); ++entry) {
+    const TimelineEntry& written = plan.keys.timeline[entry];
+    if (written.kind->traits.harm == Harm::kRepairs) {
       continue;
     }
-    std::string name =
-        fmt::format("{} {}", verb.name(), unquoted(written.items()[entry].at(verb.name())));
+    std::string name = fmt::format("{} {}", written.kind->name(), written.verb->target());
     const int number = ++seen[name];
     name += number > 1 ? fmt::format(", {}", number) : "";
     std::vector<Episode> own = episodes;

@@ -38,6 +38,9 @@ RUNS = [
     ("help/service.yaml", [  # slow requests, in an episode of the second event
         "timeline=[{at: 2s, add: {to: api, replicas: 1}}, {at: 5s, pause: api, for: 500ms}]"]),
     ("first/failover.yaml", ["run.replications=5", "expect=[failed(view) < 1280]"]),  # the runs disagree
+    ("first/three_tier.yaml", [  # the slow requests have missed a cache
+        "components.memo={kind: cache, capacity: 1, behind: {call: rows.read}}",
+        "components.web.on.view=[{call: memo.get}]", "expect=[p50(view) < 2ms]", "run.duration=5s"]),
     ("help/reshard.yaml", []),
     ("help/reshard.yaml", ["timeline=[{at: 1s, do: db.restore}]", "run.duration=2s"]),  # a refused event
     ("help/reshard.yaml", ["db.row_bytes=1MB"]),  # the writes outrun the copy
