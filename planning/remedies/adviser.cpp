@@ -261,15 +261,14 @@ void Adviser::try_replicas(std::vector<LostPart> lost) {
 std::vector<Remedy> Adviser::find_givens(const std::vector<Candidate>& suspects) {
   constexpr std::size_t kTried = 10;
   constexpr std::ptrdiff_t kNamed = 3;  // for each objective
-  constexpr std::uint64_t kEventsBesideRemedy = 3'000'000;
-  const std::uint64_t events = experiments_.bench().events();
-  const auto last =
-      !has_remedy_for_each()
-          ? events + patience_.events_for_better
-          : std::min(events + 2 * kEventsBesideRemedy,
-                     static_cast<std::uint64_t>(kForWrittenKeys *
-                                                static_cast<double>(patience_.events_for_better)) +
-                         kEventsBesideRemedy);
+  constexpr std::uint64_t kEventsBesideRemedy = 6'000'000;
+  constexpr double kTimesThePatience = 1.7;  // a little more than the written keys get
+  const Bench& bench = experiments_.bench();
+  const std::uint64_t last =
+      bench.events() + (has_remedy_for_each() ? kEventsBesideRemedy : patience_.events_for_better);
+  const auto is_late = [&] {
+    return bench.events() > last || (has_remedy_for_each() && !has_time(kTimesThePatience));
+  };
   std::vector<Remedy> givens;
   const auto has_enough = [&givens](std::size_t goal) {
     return std::ranges::count_if(givens, [goal](const Remedy& one) { return turns(one, goal); }) >=
@@ -279,10 +278,7 @@ std::vector<Remedy> Adviser::find_givens(const std::vector<Candidate>& suspects)
     std::size_t tried = 0;
     for (const Candidate& one : suspects) {
       if (one.key_class != KeyClass::kGiven || one.weight < kPossibleWeight || tried++ >= kTried ||
-          experiments_.bench().events() +
-                  (!has_remedy_for_each() ? 0 : experiments_.events_of_experiment()) >
-              last ||
-          (goes_far ? !givens.empty() : std::ranges::all_of(missed_, has_enough))) {
+          is_late() || (goes_far ? !givens.empty() : std::ranges::all_of(missed_, has_enough))) {
         continue;
       }
       if (std::optional<Remedy> given = experiments_.try_alone(one, goes_far)) {

@@ -238,7 +238,8 @@ class Weaknesses(unittest.TestCase):
             self.assertEqual(keys_of(found["remedies"])[0], "web.on.get[0].hedge_after")
 
     def test_a_change_that_helps_is_named_although_it_is_not_enough(self):
-        self.assertRegex(" ".join(napkin(ONLY_A_PART).stdout.split()), "weakest setting: web.(cores|replicas) is 1")
+        self.assertRegex(" ".join(napkin(ONLY_A_PART).stdout.split()),
+                         r"A change of web\.(cores|replicas) \(now 1\) helps most")
 
     def test_a_cure_that_ends_the_harm_replaces_one_that_thins_it(self):
         for found in explained(NO_REPLICA):
