@@ -33,8 +33,7 @@ using reports::GateRow;
 class BaseGate {
  public:
   BaseGate(const CompareArguments& arguments, BaseCommit& base)
-      : arguments_(arguments),
-        base_(base),
+      : base_(base),
         limits_(collected(arguments.limits, read_change_limit)),
         acceptances_(base),
         versions_(arguments, limits_, acceptances_) {}
@@ -158,7 +157,6 @@ class BaseGate {
     status_ = worse_of(status_, status);
   }
 
-  const CompareArguments& arguments_;
   BaseCommit& base_;
   std::vector<ChangeLimit> limits_;
   Acceptances acceptances_;

@@ -89,7 +89,7 @@ std::string name_of(const RunResult& run, const Cause& cause) {
 bool has_same_keys(const Remedy& one, const Remedy& other) {
   const auto path = [](const Remedy::Change& change) { return change.candidate.path; };
   return one.turned == other.turned &&
-         collected(one.changes, path) == collected(other.changes, path);
+         std::ranges::is_permutation(one.changes, other.changes, {}, path, path);
 }
 
 }  // namespace
