@@ -161,7 +161,7 @@ CompiledScenario VariantRuns::load(const std::vector<std::string>& settings) con
   return runner_.load(request);
 }
 
-Observation VariantRuns::observation_of(std::shared_ptr<const RunResult> run) const {
+Observation VariantRuns::observation_of(const std::shared_ptr<const RunResult>& run) const {
   return {excess_in(*run), run, causes_in(*run)};
 }
 

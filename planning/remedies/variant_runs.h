@@ -59,7 +59,7 @@ class VariantRuns {
   [[nodiscard]] SizedVariant sized(const std::vector<std::string>& settings,
                                    RunPurpose purpose) const;
   [[nodiscard]] bool shows_misses(const Observation& seen) const;
-  [[nodiscard]] Observation observation_of(std::shared_ptr<const RunResult> run) const;
+  [[nodiscard]] Observation observation_of(const std::shared_ptr<const RunResult>& run) const;
   [[nodiscard]] RunResult simulate(const std::vector<std::string>& settings,
                                    SizedVariant& sized,
                                    Test test,
