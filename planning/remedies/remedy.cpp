@@ -17,6 +17,12 @@ namespace napkin::planning {
 
 namespace {
 
+/// A timeout that is not itself the cause gives the cause more time, and leaves it as it is.
+bool only_waits_longer(const Candidate& key) {
+  return key.grows && key.key.ends_with("timeout") && !key.is_in_chain && !key.is_of_decision &&
+         !key.is_of_cause;
+}
+
 /// `blamed` has what the settings at the cause relieve.
 auto rank_of(const Remedy& one, const std::set<std::string>& blamed) {
   constexpr double kHidesSymptom = 0.1;  // a larger harm is worse than a weaker guarantee
@@ -29,7 +35,7 @@ auto rank_of(const Remedy& one, const std::set<std::string>& blamed) {
                     one.harm(),
                     -std::ssize(one.turned),
                     std::round(100 * std::max(one.extra_cost.value_or(HUGE_VAL), 0.0)),
-                    one.switches_off(),
+                    one.switches_off() || has(only_waits_longer),
                     has([](const Candidate& key) { return key.key_class == KeyClass::kCapacity; }),
                     one.changes.size(),
                     !first.is_of_decision && !blamed.contains(first.relieves),
@@ -77,10 +83,12 @@ bool is_far_worse(const Remedy& one, const Remedy& better) {
 }
 
 std::string name_of(const RunResult& run, const Cause& cause) {
-  // The loss of the only instance is another cause than the calls to one of several.
+  // The loss of the only instance is another cause than the calls to one of several, unless the
+  // fault names them all.
   const auto* const owner = find_in(run.components, cause.component, &ComponentResult::name);
-  const bool is_lone =
-      cause.kind == CauseKind::kFault && owner != nullptr && owner->instances.size() == 1;
+  const bool is_lone = cause.kind == CauseKind::kFault && owner != nullptr &&
+                       owner->instances.size() == 1 && cause.event &&
+                       cause.event->target != cause.component;
   return cause.limit
              ? cause.limit->component + "." + cause.limit->resource
              : cause.component + ": " + std::string(is_lone ? "lone" : to_string(cause.kind));

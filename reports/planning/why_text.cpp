@@ -201,7 +201,17 @@ std::string in_vain_text(std::vector<std::string> keys) {
                      more == 0 ? "" : fmt::format(" and {} more of your settings", more));
 }
 
-std::string no_remedy_text(const planning::WhyReport& report, std::size_t objective) {
+/// For a sentence that stands without the list of `in_vain_text`. The likeliest keys come first.
+std::string examples_text(const planning::Weaknesses& found) {
+  constexpr std::size_t kNamedMax = 4;
+  std::vector<std::string> keys = found.not_enough;
+  keys.resize(std::min(keys.size(), kNamedMax));
+  return keys.empty() ? "" : fmt::format(", among them {}", fmt::join(keys, ", "));
+}
+
+std::string no_remedy_text(const planning::WhyReport& report,
+                           std::size_t objective,
+                           const std::string& examples = "") {
   const planning::Weaknesses& found = report.weaknesses;
   if (!report.stop_reason.empty()) {
     return "No remedy was confirmed before the search stopped.";
@@ -227,9 +237,10 @@ std::string no_remedy_text(const planning::WhyReport& report, std::size_t object
                            found.tried,
                            found.untried)
              : fmt::format(found.next_step
-                               ? fmt::runtime("None of {} changes is enough.")
-                               : fmt::runtime("No setting helps: napkin tried {} changes."),
-                           found.tried);
+                               ? fmt::runtime("None of {} changes is enough{}.")
+                               : fmt::runtime("No setting helps: napkin tried {} changes{}."),
+                           found.tried,
+                           examples);
 }
 
 /// A key of the timeline means little without its event.
@@ -429,9 +440,10 @@ Json why_json(const planning::WhyReport& report) {
     const auto* const lost =
         find_in(found.lost, one.cause.component, &planning::LostPart::component);
     const std::vector<const Remedy*> remedies = best_for({&one}, found.remedies);
-    const std::string no_remedy = is_a_miss(one) && remedies.empty()
-                                      ? no_remedy_text(report, one.cause.objective.value_or(0))
-                                      : "";
+    const std::string no_remedy =
+        is_a_miss(one) && remedies.empty()
+            ? no_remedy_text(report, one.cause.objective.value_or(0), examples_text(found))
+            : "";
     return Json::Object{{"cause", cause_json(report.result, one.cause)},
                         {"givens", collected(best_for({&one}, found.givens), remedy)},
                         {"lost_part", lost == nullptr ? "" : lost_part_text(*lost, nullptr)},

@@ -50,7 +50,8 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
                         {"exponential", Backoff::kExponential}})
       .otherwise("exponential")
       .help("how the wait grows from one retry to the next")
-      .setting();
+      .setting()
+      .structural("none");  // it means no retries, which `retries: 0` says more plainly
   keys.choice<Jitter>("jitter",
                       &RetrySchedule::Options::jitter,
                       {{"none", Jitter::kNone},
