@@ -10,6 +10,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
+#include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
 
@@ -139,7 +140,9 @@ std::string lost_part_text(const planning::LostPart& part, const ExpectationResu
       part.with_replica && missed != nullptr
           ? find_in(part.with_replica->expectations, missed->text, &ExpectationResult::text)
           : nullptr;
-  if (then == nullptr || then->verdict == Verdict::kMet) {
+  // One run may be too few for a verdict, although its value is within the limit.
+  if (then == nullptr || then->verdict == Verdict::kMet ||
+      (then->verdict != Verdict::kMissed && holds(*then))) {
     return text;
   }
   const bool ends =

@@ -89,7 +89,7 @@ bool describes(const Notice& notice, const ExplainedObjective& one) {
          notice.subject == one.objective.measure.target;
 }
 
-/// What the run shows about a miss whose victims it has not traced.
+/// The facts of the run for a missed objective that has no traced victims.
 std::vector<std::string> untraced_facts(const RunResult& result,
                                         const ExpectationResult& objective) {
   const OperationResult* const operation = operation_in_question(result);

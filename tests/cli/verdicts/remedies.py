@@ -209,6 +209,10 @@ class Remedies(Case):
         best = self.shown(self.why(TWO_LONE))[0]
         self.assertCountEqual(best, ["web.replicas=2", "api.replicas=2"])
 
+    def test_a_replica_that_meets_the_objective_is_not_too_late(self):
+        text = self.napkin(1, "why", TWO_LONE, 'timeline=[{at: 5s, kill: "api[0]"}]')
+        self.assertIn("api is a single point of failure. Fix: --set api.replicas=2", text)
+
     def test_a_search_without_a_remedy_offers_the_next_step(self):
         report = self.why(DEAD_END)
         self.assertEqual(self.shown(report), [])
