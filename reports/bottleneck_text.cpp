@@ -211,21 +211,7 @@ std::string growing_backlog_text(const RunResult& result) {
 std::string resource_text(const RunResult& result,
                           const std::string& address,
                           const std::string& resource) {
-  std::string owner = address;
-  for (const ComponentResult& component : result.components) {
-    if (component.instances.size() == 1 &&
-        (address == component.instances.front().address ||
-         address == component.instances.front().address + "." + resource)) {
-      owner = component.name;
-    }
-    const auto* const instance = find_in(component.instances, address, &InstanceResult::address);
-    const auto* const own = instance == nullptr
-                                ? nullptr
-                                : find_in(instance->resources, resource, &ResourceResult::name);
-    if (own != nullptr && (own->spans_instances || (own->pool && instance->label.empty()))) {
-      owner = component.name;
-    }
-  }
+  const std::string owner = owner_of_resource(result, address, resource);
   const bool is_plain = resource.empty() || resource == "cores" || resource == "servers" ||
                         resource == "vcpus" || owner.ends_with("." + resource);
   return is_plain ? owner : owner + "." + resource;

@@ -14,7 +14,9 @@
 #include "reports/stop_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/run/causes/thresholds.h"
 #include "sim/stats/cause_queries.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -229,6 +231,12 @@ std::string false_alarm_text(const RunResult& result, const Cause& cause) {
              : "";
 }
 
+/// False if the instances are equally busy over time, and differ only from moment to moment.
+bool is_uneven(const Cause& cause) {
+  return cause.limit->level >= kAdvisedUse &&
+         kClearlyMore * cause.use_of_others.value() <= cause.limit->level;
+}
+
 std::string resource_cause_text(const RunResult& result,
                                 const Cause& cause,
                                 Bottleneck limit,
@@ -260,6 +268,12 @@ std::string resource_cause_text(const RunResult& result,
   if (cause.slowdown >= kSlowdownMin && cause.kind != CauseKind::kRetries) {
     text += fmt::format(" Each request held it about {} times as long as before.",
                         with_prefix(two_digits(cause.slowdown)));
+  }
+  if (cause.use_of_others && !is_uneven(cause)) {
+    return fmt::format("{} Other instances were free, but {} ({}) sent the requests to a busy one.",
+                       text,
+                       cause.keys.front().path,
+                       cause.keys.front().value);
   }
   if (cause.use_of_others) {
     return text + fmt::format(" The load is uneven: the other instances were {}.",

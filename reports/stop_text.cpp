@@ -64,12 +64,16 @@ std::string holdup_text(const RunResult& result, const VictimStop& stop) {
     return fmt::format(
         "writes waited about {} for the replicas of {}", rough_time(stop.time), stop.at.component);
   }
-  if (stop.resource == "delayed_ack") {
-    return fmt::format(
-        "{} held back the rest of a request for about {}, until its first part was acknowledged "
-        "(Nagle's algorithm)",
-        stop.at.component,
-        rough_time(stop.time));
+  // These waits are rules of a protocol, and no resource that could be full.
+  static constexpr std::pair<std::string_view, std::string_view> kRules[] = {
+      {"delayed_ack",
+       "{0} held back the rest of a request for about {1}, until its first part was acknowledged "
+       "(Nagle's algorithm)"},
+      {"max_poll_records",
+       "messages of {0} waited about {1} behind the rest of their batch (max_poll_records)"}};
+  if (const auto* const rule =
+          find_in(kRules, stop.resource, [](const auto& one) { return one.first; })) {
+    return fmt::format(fmt::runtime(rule->second), stop.at.component, rough_time(stop.time));
   }
   if (stop.resource.empty() || stop.resource == "cores" || stop.failure == "rejected") {
     return "";

@@ -18,7 +18,8 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
   keys.key("after", &Keys::after, failures_value())
       .at_least(1)
       .otherwise("[refused]")
-      .help("failures that cause a retry; time_out is the balancer's own timeout");
+      .help("failures that cause a retry; time_out is the balancer's own timeout")
+      .setting();
   keys.count("retries", &Keys::retries)
       .at_most(10000)
       .otherwise("3")

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -69,6 +72,15 @@ void add_multiples(const Lever& lever, Duration run, Candidate& candidate) {
   }
 }
 
+/// The list without `word` if it has it, and else with it.
+std::string toggled(const Node& list, std::string_view word) {
+  std::vector<std::string> words = collected(list.items(), &Node::text);
+  if (std::erase(words, word) == 0) {
+    words.emplace_back(word);
+  }
+  return fmt::format("[{}]", fmt::join(words, ", "));
+}
+
 Candidate::Author author_of(const Lever& lever) {
   using Author = Candidate::Author;
   return !lever.value                       ? Author::kNobody
@@ -108,7 +120,9 @@ std::vector<Candidate> candidates_of(const Lever& lever, const LeverMove& move, 
       .weakens = move.weakens,
       .author = author_of(lever)};
   std::vector<std::string> singles;
-  if (move.way == Way::kTo || move.way == Way::kAdd) {
+  if (move.way == Way::kTo && lever.value.is_list() && !move.is_declared) {
+    singles.push_back(toggled(lever.value, move.value));
+  } else if (move.way == Way::kTo || move.way == Way::kAdd) {
     singles.emplace_back(move.value);
   } else if (!lever.value || lever.is_word) {
     singles = move.way == Way::kLess ? values_without_number(lever.unit, times) : singles;

@@ -72,8 +72,11 @@ bool is_far_worse(const Remedy& one, const Remedy& better) {
   const bool harms_more = !one.effects.empty() && one.harm() > kTimesTheHarm * better.harm();
   const auto is_huge = [](const Remedy::Change& change) {
     const auto now = parse_number<double>(change.candidate.present);
-    return change.candidate.is_hardware && now &&
-           parse_number<double>(change.value) > kTimesThePrice * *now;
+    // A limit that is so much wider protects nothing any more.
+    constexpr double kTimesTheLimit = 4;
+    const double times = now ? parse_number<double>(change.value).value_or(0) / *now : 0;
+    return change.candidate.is_hardware ? times > kTimesThePrice
+                                        : change.candidate.weakens && times > kTimesTheLimit;
   };
   const bool is_free = other < 1 && !better.gives_up();
   return std::ranges::includes(better.turned, one.turned) &&

@@ -76,13 +76,6 @@ Verdict worst_of_objectives(const RunResult& result) {
 }
 
 ExpectationResult stability_line(const RunResult& result, const Overload& overload) {
-  const auto* const owner = find_in(result.components, overload.component, &ComponentResult::name);
-  const auto* const instance =
-      owner == nullptr ? nullptr
-                       : find_in(owner->instances, overload.address, &InstanceResult::address);
-  const auto* const full =
-      instance == nullptr ? nullptr
-                          : find_in(instance->resources, overload.resource, &ResourceResult::name);
   return {.text = "the system is stable",
           .position =
               result.expectations.empty() ? SourcePosition{} : result.expectations.front().position,
@@ -90,7 +83,7 @@ ExpectationResult stability_line(const RunResult& result, const Overload& overlo
           .reason = fmt::format(
               "{} is overloaded at the end, so a longer run may miss the objectives; if this is "
               "intended, add an objective that demands its effect, such as a p99 above a limit",
-              full != nullptr && full->spans_instances ? overload.component : overload.address)};
+              owner_of_resource(result, overload.address, overload.resource))};
 }
 
 }  // namespace

@@ -156,6 +156,26 @@ std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component
   return found;
 }
 
+std::string owner_of_resource(const RunResult& result,
+                              const std::string& address,
+                              const std::string& resource) {
+  for (const ComponentResult& component : result.components) {
+    if (component.instances.size() == 1 &&
+        (address == component.instances.front().address ||
+         address == component.instances.front().address + "." + resource)) {
+      return component.name;
+    }
+    const auto* const instance = find_in(component.instances, address, &InstanceResult::address);
+    const auto* const own = instance == nullptr
+                                ? nullptr
+                                : find_in(instance->resources, resource, &ResourceResult::name);
+    if (own != nullptr && (own->spans_instances || (own->pool && instance->label.empty()))) {
+      return component.name;
+    }
+  }
+  return address;
+}
+
 bool is_about_correctness(const ExpectationResult& objective) {
   const std::string& function = objective.measure.function;
   return function.ends_with("_answers") ? function != "checked_answers"

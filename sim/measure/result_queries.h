@@ -51,6 +51,12 @@ struct BusiestInstance {
 /// Like `busiest_instance`, but only by cores and disks, as `utilisation(component)` counts.
 [[nodiscard]] std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component);
 
+/// The name by which users know the instance at `address`: that of its component, if it is the only
+/// one, or if all instances share the resource.
+[[nodiscard]] std::string owner_of_resource(const RunResult& result,
+                                            const std::string& address,
+                                            const std::string& resource);
+
 /// True for the verdict of a checker, or of a history.
 [[nodiscard]] bool is_about_correctness(const ExpectationResult& objective);
 

@@ -55,6 +55,16 @@ void add_words(const KeyInfo& key, const Node& value, std::vector<LeverMove>& mo
   }
 }
 
+/// Each word of a list can leave it, and each other word can join it.
+void add_members(const KeyInfo& key, const Node& value, std::vector<LeverMove>& moves) {
+  for (const std::string_view word : words_of(*key.value.element)) {
+    const bool is_last = value.items().size() == 1 && value.items().front().text() == word;
+    if (!is_last) {
+      moves.push_back({.way = LeverMove::Way::kTo, .value = word, .is_declared = false});
+    }
+  }
+}
+
 /// A mechanism that needs no values can be switched on, and each one can be switched off.
 void add_switch(const KeyInfo& key, const Node& value, std::vector<LeverMove>& moves) {
   using Way = LeverMove::Way;
@@ -100,6 +110,8 @@ std::vector<LeverMove> moves_from(const KeyInfo& key, const Node& value, bool ha
   add_words(key, value, moves);
   if (key.value.type == ValueType::kObject) {
     add_switch(key, value, moves);
+  } else if (key.value.element && value.is_list()) {
+    add_members(key, value, moves);
   } else if (!value && is_measured(key.value) && moves.empty()) {
     // An absent limit is no limit, so a value has the risk of a lower one. If either direction
     // weakens a guarantee, any value may.

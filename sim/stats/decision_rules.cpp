@@ -20,7 +20,7 @@ constexpr DecisionRule kDecisionRules[] = {
     {Decided::kEjection,
      "ejection",
      "eject.at_most eject_for eject.failures fail_open_below check.failures "
-     "check.timeout timeouts",
+     "check.timeout timeouts eject.after",
      kBothEnds},
     {Decided::kCutOver, "cut_over", "lag_max give_up_after discovery_takes"},
     {Decided::kMajority, "lost_majority", "zones replicas"},

@@ -97,7 +97,8 @@ void declare(Declaration<RetryKeys>& keys) {
   keys.key("after", &RetryKeys::after, failures_value())
       .at_least(1)
       .optional()
-      .help("failures that cause a retry; default: all");
+      .help("failures that cause a retry; default: all")
+      .setting();
   keys.duration("within", &RetryKeys::within)
       .more_than("0s")
       .help("the last retry begins at most this long after the call; default: no limit")

@@ -21,6 +21,7 @@ void declare(Declaration<EjectKeys>& keys) {
       .at_least(1)
       .otherwise("[refused, reset]")
       .help("failures that count; time_out is the balancer's own timeout")
+      .setting()
       .role(KeyRole::kCountedFailures);
   keys.count("failures", &EjectKeys::failures)
       .at_least(1)

@@ -54,20 +54,37 @@ void add_decision_keys(const SystemModel& model, const DecisionRule& rule, Cause
   }
 }
 
-/// A somewhat longer idle timeout of the server only makes the race rarer. It must outlast that of
-/// the caller.
-void advise_idle_timeout(const SystemModel& model, Cause& cause) {
+/// Some decisions are a race between two timers, which a somewhat longer time only makes rarer. The
+/// timer of the server must outlast the other one.
+void advise_to_outlast(const SystemModel& model, Cause& cause) {
+  struct Race {
+    Holdup::Kind kind;
+    std::string_view of_server;
+    std::string_view other;
+  };
+
+  static constexpr Race kRaces[] = {{Holdup::Kind::kIdleEnd, ".idle_timeout", ".idle_timeout"},
+                                    {Holdup::Kind::kShutDown, ".pre_stop", ".learns_after"}};
   constexpr double kLonger = 1.25;
+  const Race* const race = find_in(kRaces, cause.rule, &Race::kind);
   const ComponentModel* const server = model.find(cause.stop.at.component);
-  const std::string key = server == nullptr ? "" : server->key + ".idle_timeout";
+  if (race == nullptr || server == nullptr) {
+    return;
+  }
+  const auto own = std::ranges::find_if(cause.keys, [&](const CauseKey& one) {
+    return one.path.starts_with(server->key + ".") && one.path.ends_with(race->of_server);
+  });
   double longest = 0;
   for (const CauseKey& one : cause.keys) {
     const Parsed<Quantity> time = parse_quantity(one.value, QuantityKind::kDuration);
-    longest = one.path != key && time ? std::max(longest, time->value) : longest;
+    if (own != cause.keys.end() && one.path != own->path && one.path.ends_with(race->other) &&
+        time) {
+      longest = std::max(longest, time->value);
+    }
   }
-  if (longest > 0 && find_in(cause.keys, key, &CauseKey::path) != nullptr) {
+  if (longest > 0) {
     cause.advice =
-        KeyChange{key, format_quantity(QuantityKind::kDuration, kLonger * longest)}.text();
+        KeyChange{own->path, format_quantity(QuantityKind::kDuration, kLonger * longest)}.text();
   }
 }
 
@@ -131,13 +148,24 @@ std::optional<double> use_of_others(const RunResult& result, const Cause& cause)
   return count > 0 ? std::optional(use / count) : are_idle ? std::optional(0.0) : std::nullopt;
 }
 
-/// The keys of the balancers that could move load from the full instance to the others.
+/// The keys of the balancers that could move load from the instance of the victims to the others.
 void add_balances(const SystemModel& model, const RunResult& result, Cause& cause) {
   const std::optional<double> others = use_of_others(result, cause);
   const ComponentModel* const owner = model.find(cause.component);
   const bool is_tied_to_key = !cause.limit->hot_key.empty() &&
                               (owner == nullptr || !owner->profile().are_instances_interchangeable);
-  if (!others || kClearlyMore * *others > cause.limit->level || is_tied_to_key) {
+  if (!others || is_tied_to_key) {
+    return;
+  }
+  const bool is_uneven =
+      cause.limit->level >= kAdvisedUse && kClearlyMore * *others <= cause.limit->level;
+  // Among so many instances that have time to spare, one is nearly always free.
+  constexpr std::int64_t kManyInstances = 6;
+  const bool has_free_ones = !cause.was_full && cause.stop.cause == TimeCause::kWaiting &&
+                             cause.limit->resource == kByCores.resource && *others < kAdvisedUse &&
+                             owner != nullptr && owner->instances >= kManyInstances &&
+                             owner->profile().are_instances_interchangeable;
+  if (!is_uneven && !has_free_ones) {
     return;
   }
   for (const Lever& lever : levers_of(model)) {
@@ -148,7 +176,8 @@ void add_balances(const SystemModel& model, const RunResult& result, Cause& caus
         find_in(balancer->calls, cause.component, [](const auto& call) { return call.first; }) !=
             nullptr;
     const bool chooses = is_in_front || (lever.component == cause.component && lever.is_written);
-    if (lever.key.ends_with(".balance") && chooses) {
+    const bool finds_free_ones = lever.text().starts_with("least_");
+    if (lever.key.ends_with(".balance") && chooses && (is_uneven || !finds_free_ones)) {
       cause.use_of_others = others;
       add_once(cause.keys, CauseKey{lever.key, lever.text(), lever.origin == Origin::kDefault});
     }
@@ -158,7 +187,7 @@ void add_balances(const SystemModel& model, const RunResult& result, Cause& caus
 }  // namespace
 
 void add_keys(const SystemModel& model, const RunResult& result, Cause& cause) {
-  if (cause.kind == CauseKind::kResource && cause.limit && cause.limit->level >= kAdvisedUse) {
+  if (cause.kind == CauseKind::kResource && cause.limit) {
     add_balances(model, result, cause);
   }
   if (cause.use_of_others || (!cause.victim && !cause.decision)) {
@@ -174,9 +203,7 @@ void add_keys(const SystemModel& model, const RunResult& result, Cause& cause) {
   } else if (const DecisionRule* const rule = rule_of(met)) {
     cause.rule = rule->kind;
     add_decision_keys(model, *rule, cause);
-    if (rule->kind == Holdup::Kind::kIdleEnd) {
-      advise_idle_timeout(model, cause);
-    }
+    advise_to_outlast(model, cause);
   } else if (cause.victim && cause.victim->timed_out) {
     add_timeouts(model, *cause.victim->timed_out, cause);
   }

@@ -95,6 +95,35 @@ run: {duration: 10s}
 expect: [p50(get) < 15ms]
 """
 
+# One operation fails by itself, and the balancer takes that for a failure of the server.
+COUNTED = """
+components:
+  users:
+    kind: clients
+    arrivals: {poisson: 40/s}
+    requests: [{call: front.list, share: 95%}, {call: front.show, share: 5%}]
+  front: {kind: balancer, to: [web.list, web.show], eject: {after: [refused, unavailable], at_most: 100%}}
+  web: {kind: service, replicas: 2, on: {list: [{work: 1ms}], show: [{fail: unavailable}]}}
+run: {duration: 20s}
+expect: [error_rate(list) < 5%]
+"""
+OWN_QUEUES = """
+components:
+  users: {kind: clients, arrivals: {poisson: 160/s}, calls: front.get}
+  front: {kind: balancer, to: [web.get], balance: random}
+  web: {kind: service, replicas: 8, cores: 1, on: {get: [{work: {exponential: 25ms}}]}}
+run: {duration: 30s}
+expect: [p99(get) < 150ms]
+"""
+NO_BURST = """
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, calls: gate.get}
+  gate: {kind: limiter, algorithm: leaking_bucket, limit: 50, per: 1s, burst: 1, to: [web.get]}
+  web: {kind: service, on: {get: [{work: 1ms}]}}
+run: {duration: 60s}
+expect: [error_rate(get) < 1%]
+"""
+
 
 def scenario(name):
     lines = (pathlib.Path(__file__).parent / "remedies" / f"{name}.yaml").read_text().splitlines(keepends=True)
@@ -122,6 +151,17 @@ class Remedies(Case):
 
     def test_a_written_choice_is_changed(self):
         self.assert_offers(BACKOFF, "users.retry.backoff")
+
+    def test_a_word_leaves_a_written_list(self):
+        self.assert_offers(COUNTED, "front.eject.after")
+
+    def test_a_wait_beside_free_instances_names_the_balancer(self):
+        cause = self.assert_offers(OWN_QUEUES, "front.balance")["explained"][0]["cause"]
+        self.assertEqual([one["key"] for one in cause["keys"]], ["front.balance"])
+
+    def test_a_limit_is_not_widened_until_it_protects_nothing(self):
+        shown = self.shown(self.assert_offers(NO_BURST, "gate.burst"))
+        self.assertEqual([one for one in shown if keys_of(one) == ["gate.limit"] and float(one[0][11:]) > 200], [])
 
     def test_a_hash_is_compared_with_the_idle_instances(self):
         report = self.assert_offers(scenario("hash"), "front.balance")
