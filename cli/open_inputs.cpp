@@ -19,7 +19,7 @@ std::optional<NoAnswer> for_unknown_facts(const ScenarioPlan& plan) {
     return std::nullopt;
   }
   NoAnswer none{{}, {{"unknown", facts}}};
-  none.findings.say("No result: the scenario has placeholders for these facts.");
+  none.findings.answer(Verdict::kInconclusive, "The scenario has placeholders for these facts.");
   for (const std::string& fact : facts) {
     none.findings.say("- " + fact);
   }
@@ -44,13 +44,18 @@ reports::Findings with_low_load_bound(reports::Findings findings,
   const double lowest = has_range
                             ? report.uncertain->lowest
                             : report.answer.capacity.lowest.value_or(*report.answer.capacity.load);
-  findings.say_first(fmt::format(
-      "The capacity is {}. The CPU time of {} was measured at {} utilisation, and a busier server "
-      "often needs less CPU time for a request. The figures below assume no such saving.",
-      has_range ? fmt::format("between {} and {}", text(lowest), text(report.uncertain->highest))
-                : "at least " + text(lowest),
-      cpus.front().component,
-      reports::whole_percent(cpus.front().utilisation)));
+  findings.qualify("that is a lower bound");
+  findings.caveat(
+      fmt::format(
+          "The capacity is {}. The CPU time of {} was measured at {} utilisation, and a busier "
+          "server "
+          "often needs less CPU time for a request. These figures assume no such saving.",
+          has_range
+              ? fmt::format("between {} and {}", text(lowest), text(report.uncertain->highest))
+              : "at least " + text(lowest),
+          cpus.front().component,
+          reports::whole_percent(cpus.front().utilisation)),
+      true);
   return findings;
 }
 
@@ -75,7 +80,7 @@ EvidenceCheck check_against_evidence(const ScenarioPlan& plan,
 
 NoAnswer for_missed_evidence(const std::string& missed) {
   NoAnswer none{{}, {{"missed_evidence", missed}}};
-  none.findings.say("No result: the model misses its evidence: " + missed + ".");
+  none.findings.answer(Verdict::kInconclusive, "The model misses its evidence: " + missed + ".");
   none.findings.say(
       "Correct the facts, add the limit that the model lacks, or use napkin calibrate. "
       "To plan another system than the measured one, change it with --set, or remove "

@@ -3,7 +3,7 @@
 
 #include "planning/capacity/capacity.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin::cli {

@@ -67,6 +67,13 @@ void add_everyday_options(Command& command, std::vector<std::string>& settings) 
   command.add("--exact", &settings, "Simulate all of the time", {.adds = "run.skip_quiet=false"});
 }
 
+reports::Invocation invocation_of(const ScenarioArguments& arguments) {
+  return {arguments.file,
+          arguments.settings,
+          (arguments.seed.empty() ? "" : " --seed " + arguments.seed) +
+              (arguments.slice.empty() ? "" : " --slice " + arguments.slice)};
+}
+
 void add_setting_options(Command& command, ScenarioArguments& arguments) {
   command.add("--set",
               &arguments.settings,

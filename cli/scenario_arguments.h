@@ -6,6 +6,7 @@
 #include "cli/budget_arguments.h"
 #include "cli/options.h"
 #include "cli/process/machine.h"
+#include "reports/invocation.h"
 #include "sim/compile/load_request.h"
 #include "sim/scenario/places.h"
 
@@ -67,5 +68,7 @@ ScenarioArguments check_planning_section(ScenarioArguments arguments,
 /// The file name without folders, so that the result does not depend on the location of the
 /// scenario.
 [[nodiscard]] std::string file_name_of(const ScenarioArguments& arguments);
+
+[[nodiscard]] reports::Invocation invocation_of(const ScenarioArguments& arguments);
 
 }  // namespace napkin::cli

@@ -64,7 +64,7 @@ FinishedRun simulate_on(const Machine& machine,
     if (arguments.advises_jumps && !plan.keys.run.skip_quiet) {
       supervised.advise_if_slow("--skip-quiet estimates its steady times instead.");
     }
-    if (steering.pacing != nullptr) {
+    if (steering.pacing != nullptr || !arguments.is_whole_work) {
       supervised.forget_end();
     }
     const auto go_on = [&supervised](std::uint32_t replication, Time reached) {
@@ -147,6 +147,11 @@ void add_simulate_options(Command& command, SimulateArguments& arguments) {
               "Threads for replications and regions (all cores)",
               {.type = "NUMBER", .range = {1, 1024}});
   command.add("-q,--quiet", &arguments.quiet, "Do not show progress");
+}
+
+void add_answer_options(Command& command, SimulateArguments& arguments) {
+  add_simulate_options(command, arguments);
+  command.add("-v,--verbose", &arguments.verbose, "Also print the method and all details");
 }
 
 FinishedRun simulate(const LoadedScenario& scenario,

@@ -23,16 +23,21 @@ struct FinishedRun {
 struct SimulateArguments {
   int threads = 0;  ///< 0: one per core
   bool quiet = false;
+  bool verbose = false;  ///< the answer has its method, and a log each step of a search
   Study study{};
   Steering steering{};
   bool record = false;         ///< the calls to stores in the first replication
   bool all_traces = false;     ///< of the first replication, instead of some
   bool replay = true;          ///< false for a run that gets no page
+  bool is_whole_work = false;  ///< of the command, so that its progress can have a bar
   bool advises_jumps = false;  ///< a long exact run names the option that skips quiet time
 };
 
 /// Adds `-j` and `--quiet`. `arguments` must outlive the command line.
 void add_simulate_options(Command& command, SimulateArguments& arguments);
+
+/// The same with `--verbose`, for a command that answers a question.
+void add_answer_options(Command& command, SimulateArguments& arguments);
 
 /// The chosen number of threads, or one for each core.
 [[nodiscard]] int threads_of(const SimulateArguments& arguments);

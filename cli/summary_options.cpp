@@ -44,8 +44,8 @@ void add_colour_option(Command& command, std::string& colour) {
   command.add("--color", &colour, "When to use colours", {.choices = {"auto", "always", "never"}});
 }
 
-reports::SummaryOptions summary_options(const std::string& colour) {
-  reports::SummaryOptions options;
+reports::SummaryOptions summary_options(const std::string& colour, bool is_verbose) {
+  reports::SummaryOptions options{.details = is_verbose};
   winsize window{};
   const bool terminal = isatty(STDOUT_FILENO) != 0;
   if (terminal && ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) == 0 && window.ws_col >= 60) {

@@ -13,6 +13,7 @@ void add_colour_option(Command& command, std::string& colour);
 
 /// Summary options for standard output. The width is that of the terminal, else $COLUMNS, else 80.
 /// Colour depends on `colour` and on environment variables such as NO_COLOR.
-[[nodiscard]] reports::SummaryOptions summary_options(const std::string& colour);
+[[nodiscard]] reports::SummaryOptions summary_options(const std::string& colour,
+                                                      bool is_verbose = false);
 
 }  // namespace napkin::cli

@@ -22,6 +22,7 @@ struct EstimateLine {
   std::string component{};  ///< empty if the line is not about one component
   std::string resource{};   ///< of the component, for a load: "cores"
   Leeway bound{};
+  std::string things{};  ///< for the price of machines: "2 × m7g.large"
 };
 
 /// Data of at least this size counts as a file. Files are kept in object storage, not in a cache.

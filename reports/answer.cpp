@@ -54,33 +54,19 @@ bool is_one_sample(const RunResult& result) {
          });
 }
 
-/// "All 4 objectives hold, with 34% to spare."
+/// "All 4 objectives hold."
 std::string met_text(const RunResult& result, const std::string& suffering) {
-  double used = 0;
-  for (const ExpectationResult& objective : result.expectations) {
-    // An expected failure is no margin.
-    const bool expects_failures =
-        objective.measure.function == "error_rate" && objective.comparison.starts_with('>');
-    const bool has_error_budget = objective.measure.function == "availability" &&
-                                  objective.comparison.starts_with('>') && objective.limit < 1;
-    used = std::max(used,
-                    expects_failures   ? 0
-                    : has_error_budget ? (1 - objective.value.value_or(1)) / (1 - objective.limit)
-                                       : used_of_limit(objective).value_or(0));
+  const auto names_a_value = [](const ExpectationResult& one) {
+    return one.comparison == ">=" && one.limit == 0;
+  };
+  if (std::ranges::all_of(result.expectations, names_a_value)) {
+    return fmt::format("{}The objectives only name values, and cannot fail.",
+                       suffering.empty() ? "" : suffering + ". ");
   }
-  const std::size_t count = result.expectations.size();
-  std::string all = count == 1   ? "The objective holds"
-                    : count == 2 ? "Both objectives hold"
-                                 : fmt::format("All {} objectives hold", count);
-  all += is_one_sample(result) ? " in this run" : "";
-  if (!suffering.empty()) {
-    return fmt::format("{}, but {}.", all, suffering);
-  }
-  const bool shows_harm =
-      !result.episodes.empty() || (!result.causes.empty() && result.causes.front().objective);
-  return used > 0 && used < 1 && !shows_harm
-             ? fmt::format("{}, with {:.0f}% to spare.", all, 100 * (1 - used))
-             : all + ".";
+  return fmt::format("{}{}{}.",
+                     objectives_hold_text(result.expectations.size()),
+                     is_one_sample(result) ? " in this run" : "",
+                     suffering.empty() ? "" : ", but " + suffering);
 }
 
 std::string_view words_for(TimeCause cause) {
@@ -116,7 +102,7 @@ std::string zone_default_text(const RunResult& result, const TimeSpent& spent) {
              : "";
 }
 
-/// "At p99, edit takes about 46ms: 43% waiting for rows, 25% work at rows, 4% network."
+/// "Time of edit at p99: 43% waiting for rows, 25% work at rows, 4% network."
 std::string time_text(const RunResult& result) {
   const OperationResult* const operation = operation_in_question(result);
   if (operation == nullptr) {
@@ -147,6 +133,7 @@ std::string time_text(const RunResult& result) {
   }
   std::ranges::sort(parts, std::greater());
   constexpr std::size_t kPartsMax = 4;
+  constexpr double kWorthAWord = 3;  // percent; less may come from rounding
   std::string list;
   double rest = 100;
   for (std::size_t index = 0; index < std::min(kPartsMax, parts.size()); ++index) {
@@ -156,13 +143,11 @@ std::string time_text(const RunResult& result) {
       rest -= percent;
     }
   }
-  const std::string subject =
-      operation->name + " takes about " + duration(two_digits(spent->nanoseconds));
-  return fmt::format("At p{:.6g}, {}: {}{}.{}",
+  return fmt::format("Time of {} at p{:.6g}: {}{}.{}",
+                     operation->name,
                      100 * quantile,
-                     subject,
                      list,
-                     rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "",
+                     rest >= kWorthAWord ? fmt::format(", {:.0f}% other", rest) : "",
                      zone_default_text(result, *spent));
 }
 
@@ -190,7 +175,7 @@ bool story_tells(const RunResult& result, const Cause& cause) {
                                   cause.others.front().component == cause.component);
 }
 
-std::string joined(const std::vector<std::string>& sentences) {
+std::string in_a_row(const std::vector<std::string>& sentences) {
   std::string text;
   for (const std::string& sentence : sentences) {
     text += (text.empty() || sentence.empty() ? "" : " ") + sentence;
@@ -199,6 +184,12 @@ std::string joined(const std::vector<std::string>& sentences) {
 }
 
 }  // namespace
+
+std::string objectives_hold_text(std::size_t count) {
+  return count == 1   ? "The objective holds"
+         : count == 2 ? "Both objectives hold"
+                      : fmt::format("All {} objectives hold", count);
+}
 
 std::string value_and_limit_text(const ExpectationResult& objective) {
   const MeasureName& text = objective.measure;
@@ -284,7 +275,7 @@ std::string next_command(const RunResult& result) {
                                                                           : "";
 }
 
-Answer answer_of(const RunResult& result) {
+Answer verdict_in_words(const RunResult& result) {
   const std::vector<ExpectationResult> objectives = urgent_lines(result);
   const Verdict verdict = objectives.empty() ? Verdict::kMet : objectives.front().verdict;
   Answer answer{
@@ -311,7 +302,12 @@ Answer answer_of(const RunResult& result) {
     answer.headline = met_text(result, caveat);
     answer.colour = caveat.empty() ? Colour::kGreen : Colour::kYellow;
   }
-  answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
+  answer.headline = in_a_row({answer.headline, credits_text(result), growing_backlog_text(result)});
+  return answer;
+}
+
+Answer answer_of(const RunResult& result) {
+  Answer answer = verdict_in_words(result);
   const Cause* const cause = main_cause(result);
   // The sentences around it may be about another operation.
   const OperationResult* const shown = operation_in_question(result);
@@ -331,17 +327,18 @@ Answer answer_of(const RunResult& result) {
   // Without a known cause, an overload is still worth its advice.
   const bool is_told =
       !why.empty() && (cause->kind != CauseKind::kUnsure || result.overloads.empty());
-  answer.story = joined({hidden_failures_text(result),
-                         cause != nullptr && story_tells(result, *cause) ? "" : why,
-                         repeated_text(result),
-                         overdue_text(result),
-                         dropped_text(result),
-                         instance_text(result),
-                         bottleneck_text(result, is_told ? cause : nullptr)});
+  answer.story = in_a_row({hidden_failures_text(result),
+                           cause != nullptr && story_tells(result, *cause) ? "" : why,
+                           repeated_text(result),
+                           overdue_text(result),
+                           dropped_text(result),
+                           instance_text(result),
+                           bottleneck_text(result, is_told ? cause : nullptr)});
   answer.events = run_story(result);
+  const std::vector<ExpectationResult> lines = urgent_lines(result);
+  const bool is_met = lines.empty() || lines.front().verdict == Verdict::kMet;
   // An outage matters more than the time of requests that meet their objectives.
-  answer.time_spent =
-      verdict != Verdict::kMet || outage_clause(result).empty() ? time_text(result) : "";
+  answer.time_spent = !is_met || outage_clause(result).empty() ? time_text(result) : "";
   return answer;
 }
 

@@ -13,13 +13,19 @@ namespace napkin::reports {
 struct Answer {
   std::string word;  ///< "MET", "MISSED", "INCONCLUSIVE"; "DONE" for a scenario without objectives
   Colour colour = Colour::kNone;
-  std::string headline;             ///< the objective that is missed most, or the remaining margin
+  std::string headline;             ///< the objective that is missed most, or that all hold
   std::string story;                ///< the cause, and the bottleneck
   std::string time_spent;           ///< where requests spend their time; may be empty
   std::vector<StoryLine> events{};  ///< what happened, in the order of time
 };
 
 [[nodiscard]] Answer answer_of(const RunResult& result);
+
+/// Only the word, its colour and the headline.
+[[nodiscard]] Answer verdict_in_words(const RunResult& result);
+
+/// "Both objectives hold"
+[[nodiscard]] std::string objectives_hold_text(std::size_t count);
 
 /// "why" after a miss, and "check" if further runs could change the verdict; else empty.
 [[nodiscard]] std::string next_command(const RunResult& result);

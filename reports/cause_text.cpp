@@ -2,21 +2,19 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
+#include "reports/cause_circumstances.h"
 #include "reports/decision_reasons.h"
 #include "reports/event_text.h"
 #include "reports/stop_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/run/causes/thresholds.h"
 #include "sim/stats/cause_queries.h"
-#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -74,35 +72,6 @@ std::string timeout_clause(const Cause& cause) {
                      call.at.component,
                      rough_time(call.time),
                      rest);
-}
-
-/// Empty unless the calls that hold a pool have stopped ending for good.
-std::string hung_holders_text(const RunResult& result, const Cause& cause) {
-  const auto is_stuck = [&cause](const Overload& one) {
-    return one.component == cause.stop.at.component && one.capacity_per_second == 0;
-  };
-  return cause.event && cause.stop.resource.starts_with("connections") &&
-                 std::ranges::any_of(result.overloads, is_stuck)
-             ? " The calls that hold these connections get no answer, and no timeout has ended "
-               "them."
-             : "";
-}
-
-/// Empty unless one call explains why the resource of a stop was held.
-std::string holders_text(const RunResult& result, const VictimStop& stop) {
-  const auto* const owner = find_in(result.components, stop.at.component, &ComponentResult::name);
-  for (std::size_t index = 0; owner != nullptr && index < owner->instances.size(); ++index) {
-    const InstanceResult& instance = owner->instances[index];
-    const auto* const held = find_in(instance.resources, stop.resource, &ResourceResult::name);
-    if (held != nullptr && !held->holders.callee.empty() &&
-        (instance.address == stop.at.address || held->spans_instances)) {
-      return fmt::format(" Most of the time, {} requests held {} while they waited for {}.",
-                         held->holders.operation,
-                         held->name,
-                         held->holders.callee);
-    }
-  }
-  return "";
 }
 
 std::string timed_event(const RunResult& result, const TimelineEvent& event) {
@@ -188,55 +157,6 @@ std::string ejections_text(const RunResult& result, const Cause& cause) {
                    cause.component);
 }
 
-/// Empty unless the failures of another operation are behind the ejections of the victims' servers.
-std::string ejecting_operation_text(const RunResult& result, const Cause& cause) {
-  const auto* const callee = find_in(result.components, cause.component, &ComponentResult::name);
-  if (cause.rule != Holdup::Kind::kEjection || callee == nullptr || cause.event) {
-    return "";
-  }
-  std::map<std::string, std::int64_t> failures;
-  std::int64_t all = 0;
-  for (const InstanceResult& instance : callee->instances) {
-    for (const InstanceOperation& operation : instance.operations) {
-      failures[operation.name] += operation.tally.failed_total();
-      all += operation.tally.failed_total();
-    }
-  }
-  const auto most = std::ranges::max_element(failures, {}, [](auto& one) { return one.second; });
-  return failures.size() < 2 || 2 * most->second <= all || most->first == cause.victim->operation
-             ? ""
-             : fmt::format(" Most failures at {} were those of {}.", cause.component, most->first);
-}
-
-/// Empty unless live servers were taken for dead, which the clause of a decision does not say.
-std::string false_alarm_text(const RunResult& result, const Cause& cause) {
-  const auto first = [&](DecisionType type, std::int64_t value_min) {
-    return find_in(result.decisions, true, [&](const ComponentDecision& one) {
-      return one.type == type && one.component == cause.component && one.value >= value_min;
-    });
-  };
-  if (cause.decision || std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
-    return "";
-  }
-  if (cause.rule == Holdup::Kind::kEjection && first(DecisionType::kEjected, 1) != nullptr) {
-    return " They were alive, but had failed their health checks.";
-  }
-  const ComponentDecision* const promotion = first(DecisionType::kPromoted, 0);
-  return (cause.rule == Holdup::Kind::kNoPrimary || cause.rule == Holdup::Kind::kSteppedDown) &&
-                 promotion != nullptr && !cause.event
-             ? fmt::format(
-                   " A failover replaced a live primary at {}, because its heartbeats were later "
-                   "than fail_over_after allows.",
-                   moment_text(promotion->time))
-             : "";
-}
-
-/// False if the instances are equally busy over time, and differ only from moment to moment.
-bool is_uneven(const Cause& cause) {
-  return cause.limit->level >= kAdvisedUse &&
-         kClearlyMore * cause.use_of_others.value() <= cause.limit->level;
-}
-
 std::string resource_cause_text(const RunResult& result,
                                 const Cause& cause,
                                 Bottleneck limit,
@@ -269,11 +189,12 @@ std::string resource_cause_text(const RunResult& result,
     text += fmt::format(" Each request held it about {} times as long as before.",
                         with_prefix(two_digits(cause.slowdown)));
   }
-  if (cause.use_of_others && !is_uneven(cause)) {
-    return fmt::format("{} Other instances were free, but {} ({}) sent the requests to a busy one.",
-                       text,
-                       cause.keys.front().path,
-                       cause.keys.front().value);
+  if (cause.use_of_others && !is_uneven(limit.level, *cause.use_of_others)) {
+    return fmt::format(
+        "{} Other instances were often free, but {} ({}) sent the requests to a busy one.",
+        text,
+        cause.keys.front().path,
+        cause.keys.front().value);
   }
   if (cause.use_of_others) {
     return text + fmt::format(" The load is uneven: the other instances were {}.",
@@ -408,9 +329,7 @@ std::string cause_text(const RunResult& result,
   } else {
     text = label + cause_clause(result, cause) + ".";
   }
-  text += false_alarm_text(result, cause) + holders_text(result, cause.stop) +
-          hung_holders_text(result, cause) + default_timeout_text(cause) +
-          ejecting_operation_text(result, cause);
+  text += circumstances_text(result, cause) + default_timeout_text(cause);
   if (!cause.others.empty() && (cause.others.front().component != cause.component ||
                                 cause.others.front().kind == CauseKind::kTimeout)) {
     const Cause& next = cause.others.front();

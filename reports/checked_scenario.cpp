@@ -1,10 +1,13 @@
 #include "reports/checked_scenario.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "reports/answer.h"
+#include "reports/event_text.h"
 #include "reports/notice_text.h"
 #include "sim/base/ranges.h"
 
@@ -13,6 +16,14 @@ namespace napkin::reports {
 CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   CheckedScenario checked;
   checked.file = std::move(file);
+  checked.headline = verdict_in_words(result).headline;
+  std::set<std::size_t> entries;
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.is_fault() && entries.insert(event.entry).second) {
+      checked.faults = entries.size() == 1 ? "in which " + event_text(event)
+                                           : fmt::format("with {} faults", entries.size());
+    }
+  }
   checked.result.scenario = result.scenario;
   checked.result.seed = result.seed;
   checked.result.replications = result.replications;

@@ -29,6 +29,9 @@ struct CheckedScenario {
   std::string error;     ///< several lines of text; empty if the scenario ran
   std::string row = {};  ///< of the table of `cases`; empty for the scenario itself
   std::vector<RangeEnd> range_ends{};
+  std::string headline{};  ///< as `run` would print it
+  std::string faults{};    ///< "in which web[0] died"; empty without any
+  double load = 0;         ///< requests a second of all users; 0 if that is not one number
 
   /// "shop.yaml", or "shop.yaml: small shop" for a row.
   [[nodiscard]] std::string title() const { return row.empty() ? file : file + ": " + row; }

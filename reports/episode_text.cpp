@@ -144,7 +144,11 @@ std::string harm_text(const RunResult& result,
                       const Episode& episode,
                       const std::vector<const Episode*>& others) {
   constexpr std::size_t kNamedMax = 2;
-  std::string text = fmt::format("For {}, {}", length_text(episode.length()), harm_clause(episode));
+  // Requests that fail together are no outage with a length.
+  std::string text =
+      episode.length() < std::chrono::milliseconds(10)
+          ? "At that moment, " + harm_clause(episode)
+          : fmt::format("For {}, {}", length_text(episode.length()), harm_clause(episode));
   std::set<std::string> names;
   const Episode* repeats = nullptr;
   double repeated = 0;

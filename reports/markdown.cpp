@@ -58,6 +58,9 @@ std::string section(const CheckedScenario& scenario) {
   for (const Warning& warning : verdict_warnings(result)) {
     text += escape_for_markdown(warning.text) + "\n\n";
   }
+  for (const std::string& sentence : all_notices(result.notices)) {
+    text += escape_for_markdown(sentence) + "\n\n";
+  }
   const std::vector<JudgedLine> lines = judged_lines(result);
   if (lines.empty()) {
     return text + (result.complete ? "It has no objectives or claims.\n\n" : "");

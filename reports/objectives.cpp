@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/findings.h"
 #include "reports/text/sparkline.h"
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
@@ -17,11 +18,6 @@ namespace {
 
 using enum Table::Align;
 constexpr std::size_t kBarWidth = 12;
-
-std::string_view mark_of(Verdict verdict) {
-  static constexpr std::string_view kTexts[] = {"✓", "✗", "?"};
-  return kTexts[static_cast<std::size_t>(verdict)];
-}
 
 /// A bar that is full at the limit. Larger values are cut off.
 std::string bar_of(double used) {
@@ -75,7 +71,7 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
     const JudgedLine line = judged_line(objective);
     const std::optional<double> used = used_of_limit(objective);
     const Colour colour = colour_of(line.word);
-    table.add_row({{std::string(mark_of(objective.verdict)), colour},
+    table.add_row({mark_cell(objective.verdict),
                    {printable(line.text)},
                    {printable(line.measured)},
                    {interval_text(objective), Colour::kDim},

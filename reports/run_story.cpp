@@ -314,8 +314,11 @@ class StoryTeller {
       }
     }
     if (harmless.size() == 1) {
+      // `plan --survive` also tests the other manner of death, which may end otherwise.
       add(harmless.front()->since,
-          as_sentence(clause_of(*harmless.front())) + " It caused no outage.");
+          as_sentence(clause_of(*harmless.front())) +
+              (harmless.front()->name == "kill" ? " It refused connections, and caused no outage."
+                                                : " It caused no outage."));
     }
     if (harmless.size() <= 1) {
       return "";

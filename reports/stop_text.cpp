@@ -119,10 +119,13 @@ std::string stop_text(const RunResult& result, const VictimStop& stop) {
   const auto* const row = find_in(kClauses,
                                   stop.failure.empty() ? to_string(stop.cause) : stop.failure,
                                   [](const auto& one) { return one.first; });
-  const std::string_view clause = stop.failure == "unavailable" && stop.at.address.empty()
-                                      ? "{1} knew no healthy instance of {0}"
-                                  : row == nullptr ? "requests spent about {2} at {0}"
-                                                   : row->second;
+  const auto* const callee = find_in(result.components, stop.at.component, &ComponentResult::name);
+  const bool is_lone = callee != nullptr && callee->instances.size() == 1;
+  const std::string_view clause =
+      stop.failure == "unavailable" && stop.at.address.empty()
+          ? is_lone ? "{1} had lost the only server of {0}" : "{1} knew no healthy instance of {0}"
+      : row == nullptr ? "requests spent about {2} at {0}"
+                       : row->second;
   return fmt::format(fmt::runtime(clause),
                      place_of(result, stop.at),
                      stop.caller.component,

@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
-#include "reports/notice_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
@@ -68,12 +67,12 @@ std::vector<Warning> length_warnings(const RunResult& result) {
 
 /// An objective that needs a longer run says so itself. A draw that lasts can only turn a verdict
 /// whose value is within a factor of two of its limit.
-std::vector<Warning> verdict_warnings(const RunResult& result, const std::string& details) {
+std::vector<Warning> verdict_warnings(const RunResult& result) {
   const auto is_close = [](const ExpectationResult& objective) {
     const double used = used_of_limit(objective).value_or(0);
     return objective.lowest && used > 0.5 && used < 2;
   };
-  std::vector<Warning> warnings = component_warnings(result, details);
+  std::vector<Warning> warnings = overload_warnings(result);
   add_warm_up(result, warnings);
   if (!result.claims.empty() || std::ranges::any_of(result.expectations, is_close)) {
     add_lasting_draws(result, warnings);
@@ -81,17 +80,10 @@ std::vector<Warning> verdict_warnings(const RunResult& result, const std::string
   return warnings;
 }
 
-std::vector<Warning> component_warnings(const RunResult& result, const std::string& details) {
-  std::vector<Warning> warnings;
-  for (const Overload& overload : result.overloads) {
-    warnings.push_back({in_words(result, overload), Colour::kRed});
-  }
-  for (const std::string& sentence : details.empty()
-                                         ? all_notices(result.notices)
-                                         : folded_notices(untold_notices(result), details)) {
-    warnings.push_back({sentence});
-  }
-  return warnings;
+std::vector<Warning> overload_warnings(const RunResult& result) {
+  return collected(result.overloads, [&result](const Overload& overload) {
+    return Warning{in_words(result, overload), Colour::kRed};
+  });
 }
 
 }  // namespace napkin::reports

@@ -17,13 +17,9 @@ struct Warning {
 /// Warns if the run is too short for some values, or if no end of the warm-up was found.
 [[nodiscard]] std::vector<Warning> length_warnings(const RunResult& result);
 
-/// The warnings of `component_warnings` and `length_warnings` that could change a verdict.
-[[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result,
-                                                    const std::string& details = {});
+/// The overloads, and the warnings of `length_warnings` that could change a verdict.
+[[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result);
 
-/// The overloaded components, and the notices. With `details`, these are folded, see
-/// `folded_notices`.
-[[nodiscard]] std::vector<Warning> component_warnings(const RunResult& result,
-                                                      const std::string& details = {});
+[[nodiscard]] std::vector<Warning> overload_warnings(const RunResult& result);
 
 }  // namespace napkin::reports

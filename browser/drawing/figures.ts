@@ -14,6 +14,8 @@ interface Line {
   resource: string | null;
   name: string;
   value: number | null;
+  /** "at least", "at most" or "roughly". */
+  bound: string | null;
   formula: string;
 }
 
@@ -28,15 +30,19 @@ interface Figure {
   part?: string;
   value: number;
   formula: string;
+  bound?: string | null;
+  /** Only the panel has it. */
+  isAside?: boolean;
 }
 
 const ARITHMETIC_SECONDS_MAX = 30;
 /** Longer than the pause before a validation, which thus comes first. */
 const RUNS_AFTER_MILLISECONDS = 700;
 
-/** "outbox.workers" is "outbox, workers". Other subjects are already words: "the replicas of rows". */
+/** "outbox.workers" is "outbox, workers", and "web" is "web, cores". Other subjects are already words. */
 function labelOf({subject, component, resource}: Line): string {
-  return resource && subject === `${component}.${resource}` ? `${component}, ${resourceInWords(resource)}` : subject;
+  return resource && [component, `${component}.${resource}`].includes(subject)
+    ? `${component}, ${resourceInWords(resource)}` : subject;
 }
 
 function pause(milliseconds: number, signal: AbortSignal): Promise<unknown> {
@@ -72,7 +78,7 @@ export class Figures {
 
   /** The busiest resource of some parts, the bytes of all their copies, and their price for a month. */
   of(parts: Part[]): {busy?: number, stored: string, price: string} {
-    const [loads, ...sums] = [this.loads, this.stored, this.bill.items]
+    const [loads, ...sums] = [this.loads.filter(({isAside}) => !isAside), this.stored, this.bill.items]
       .map(figures => figures.filter(({part}) => parts.some(({id}) => id === part)).map(({value}) => value));
     const [bytes, amount] = sums.map(values => values.reduce((sum, value) => sum + value, 0));
     return {busy: loads.length > 0 ? Math.max(...loads) : undefined, stored: bytes ? withUnit(bytes, 'B') : '',
@@ -81,7 +87,8 @@ export class Figures {
 
   linesOf({id}: Part): [formula: string, result: string][] {
     const lines = (figures: Figure[], result: (value: number) => string) =>
-      figures.filter(({part}) => part === id).map(({formula, value}): [string, string] => [formula, result(value)]);
+      figures.filter(({part}) => part === id).map(({formula, value, bound}): [string, string] =>
+        [formula, `${bound ? `${bound} ` : ''}${result(value)}`]);
     return [...lines(this.loads, value => value >= 2 ? `${Number(value.toPrecision(2))} times its capacity`
       : `${percent(value)} busy`),
       ...lines(this.stored, value => `${withUnit(value, 'B')} stored`),
@@ -137,11 +144,15 @@ export class Figures {
     if (!outcome?.output.startsWith('{')) return this.clear();
     const {lines, bill} = JSON.parse(outcome.output) as Estimate;
     // The judge scales the load of a small run, and that arithmetic tells a candidate nothing about the design.
-    const formulaOf = (line: Line) =>
-      labelOf(line) + (question.real && line.name === 'busy' ? ' at the real peak' : `: ${line.formula}`);
+    const isJudged = (line: Line) => Boolean(question.real) && line.name === 'busy';
+    // The judge limits whole resources. A line about some of their servers has no resource.
+    const isAside = (line: Line) => isJudged(line) && line.resource === null;
+    const formulaOf = (line: Line) => labelOf(line)
+      + (isJudged(line) ? ` at the real peak${isAside(line) ? ', which is not judged' : ''}` : `: ${line.formula}`);
     [this.loads, this.stored] = ['busy', 'stored'].map(wanted =>
       lines.filter(({name, value}) => name === wanted && value).map(line =>
-        ({part: this.partOf(line.component, line.resource), value: line.value!, formula: formulaOf(line)})));
+        ({part: this.partOf(line.component, line.resource), value: line.value!, formula: formulaOf(line),
+          bound: line.bound, isAside: isAside(line)})));
     this.remark = this.loads.length === 0 ? ''
       : question.real ? "Loads are the judge's, at the peak." : 'Loads are lower bounds.';
     this.isPending = false;

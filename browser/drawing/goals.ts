@@ -42,7 +42,8 @@ function objectivesView(board: Board): ComponentChild {
       remover(shown(objective), () => board.write(['expect', index])));
   });
   const met = judged.filter(({verdict}) => verdict === 'met').length;
-  const count = judged.length > 0 ? `${met} of ${judged.length} met` : written.length;
+  // A run adds an objective of its own to an overloaded scenario.
+  const count = judged.length > 0 && written.length > 0 ? `${met} of ${judged.length} met` : written.length;
   return card('objectives', `Objectives: ${count}`, rows,
     operations.length === 0 ? h('p', {class: 'faint'}, 'An objective needs clients with an arrow.')
       : menu('+ objective', 'Add an objective', {Latency: operations.map(name => add(`p99(${name}) < 100ms`)),

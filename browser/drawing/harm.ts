@@ -19,11 +19,15 @@ export interface Names {
   server(address: string): string;
   /** The service that has this resource of a queue, if it is the workers of a consumer. */
   worker(component: string, resource: string): string | undefined;
+  /** The rate on the arrow to that service, at the end of the run. */
+  delivered(component: string, resource: string): number;
 }
 
 /** The usual failover takes 5 s, and devices connect again within 10 s. */
 const RECOVERY_SECONDS = 12;
 const WATCHED_SECONDS = 4;
+/** The rate of an arrow is that of a short time. */
+const RATE_TOLERANCE = 1.3;
 export const ERRORS_MAX = 0.01;
 const DEEDS: Record<string, string> = {kill: 'died', slow: 'became slow', isolate: 'was cut off'};
 const MECHANISMS: Record<string, string> = {
@@ -69,15 +73,29 @@ function eventText({verb, target, text, since_ns: since}: Result['timeline'][num
   return `At ${timeOf(since)}, ${verb in DEEDS ? `${names.server(target)} ${DEEDS[verb]}` : `"${text}" happened`}`;
 }
 
-function overloadText(overload: Result['overloads'][number], result: Result, names: Names): string {
-  const {component, address, resource, cause} = overload;
-  const [gets, serves] = [overload.arrivals_per_s, overload.capacity_per_s].map(rate => withUnit(rate, '1/s'));
+/** The rates of an overload are those of one resource, which may get only a part of what the arrow to its box has. */
+function excessText(overload: Result['overloads'][number], names: Names): string {
+  const {component, address, resource, capacity_per_s: capacity} = overload;
+  const [gets, serves] = [overload.arrivals_per_s, capacity].map(rate => withUnit(rate, '1/s'));
   const worker = names.worker(component, resource);
-  const [subject, limit] = worker ? [component, `the workers of ${worker}`]
-    : [names.server(address), `its ${resourceInWords(resource) || 'servers'}`];
-  const fault = result.timeline.find(({text, planned}) => text === cause && !planned);
+  if (worker) {
+    // Workers cannot do more than their capacity, so a busier arrow also leads to others.
+    return names.delivered(component, resource) > RATE_TOLERANCE * capacity
+      ? `the busiest server of ${worker} gets ${gets} of the messages of ${component}, but can only do ${serves}`
+      : `${component} gets ${gets}, but the workers of ${worker} can only do ${serves}`;
+  }
+  if (['', 'cores'].includes(resource)) {
+    return `${names.server(address)} gets ${gets}, but its ${resource || 'servers'} can only do ${serves}`;
+  }
+  const place = /^partition(_\d+)?$/.test(resource) ? `busiest ${resourceInWords(resource)} of ${component}`
+    : `${resourceInWords(resource)} of ${names.server(address)}`;
+  return `${gets} reach the ${place}, which can only do ${serves}`;
+}
+
+function overloadText(overload: Result['overloads'][number], result: Result, names: Names): string {
+  const fault = result.timeline.find(({text, planned}) => text === overload.cause && !planned);
   return `${fault ? `${eventText(fault, names)}. Since then, work` : 'Work'} piles up, `
-    + `because ${subject} gets ${gets}, but ${limit} can only do ${serves}.`;
+    + `because ${excessText(overload, names)}.`;
 }
 
 function faultText(event: Result['timeline'][number], result: Result, names: Names): string {

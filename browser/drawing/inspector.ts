@@ -73,6 +73,7 @@ function ownView(board: Board, part: Part): ComponentChild {
       words: kinds.map(({name}) => name),
       write: kind => language && board.change(draft => changeKind(draft, language, part, kind))})),
     h('div', {class: 'own'}, h(Settings, {board, part, path: part.path})),
+    h('div', {id: 'played-load'}),
     h('div', {}, lines.length > 0 && h('h3', {}, 'On the napkin'),
       lines.map(([formula, result]) => h('p', {class: 'sum'}, `${formula} = `, h('b', {}, result)))),
   ];

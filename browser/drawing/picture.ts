@@ -9,7 +9,7 @@ import type {Stroke} from '../report/diagram.ts';
 import {marginsOf} from '../report/shapes.ts';
 import {stateOf, trafficOf} from '../report/state.ts';
 import type {State} from '../report/state.ts';
-import {counted, loadText, shortened} from '../report/units.ts';
+import {counted, shortened} from '../report/units.ts';
 import {missedCauses} from '../workplace/result.ts';
 import {valueAt} from '../workplace/schema.ts';
 import {accessOf} from './accesses.ts';
@@ -18,6 +18,7 @@ import type {Board} from './board.ts';
 import {USERS} from './design.ts';
 import type {Design, Link, Part} from './design.ts';
 import type {Arrow, Box} from './layout.ts';
+import {judgedText, realLoadOf, shareText} from './loads.ts';
 import {roleOf} from './meanings.ts';
 import {isUnused} from './needs.ts';
 import {slipView} from './notes.ts';
@@ -32,9 +33,6 @@ const LABEL_LETTERS = 14;
 const COUNTING_KEYS = ['shards', 'brokers', 'nodes', 'instances', 'servers', 'replicas'];
 
 const heatOf = (busy = 0) => busy > FULL ? 'full' : busy > WARM ? 'warm' : 'calm';
-const shareText = (busy: number) => busy >= 10 ? `${Math.round(busy)}×` : loadText(busy);
-/** The judge rounds up, so that a load above its limit never looks allowed. */
-const judgedText = (busy: number) => shareText(Math.ceil(100 * busy) / 100);
 const isOwn = ({design}: Board, {parts}: Box, component: string, resource: string | null = null) =>
   parts.includes(design.ownerOf({component, resource})!);
 
@@ -104,13 +102,12 @@ function bandOf(components: Component[], width: number): Cells {
 
 /** What the run says about a box at its moment. A round has the loads of the real size. */
 function played(board: Board, box: Box): {state: State, body: ComponentChild} | undefined {
-  const {moment, run} = board.playback;
+  const {moment} = board.playback;
   const components = board.playback.componentsOf(box.parts);
   if (!moment || components.length === 0) return undefined;
   const state = stateOf(components, moment);
-  const real = run!.round?.real_loads?.filter(({component, resource}) => isOwn(board, box, component, resource))
-    .map(({busy}) => busy) ?? [];
-  if (real.length > 0) Object.assign(state, {load: judgedText(Math.max(...real)), heat: heatOf(Math.max(...real))});
+  const real = realLoadOf(board, box.parts);
+  if (real) Object.assign(state, {load: judgedText(real.busy), heat: heatOf(real.busy)});
   if (box.height < ONE_ROW_HEIGHT) return {state: {...state, load: '', status: ''}, body: null};
   const isOpen = board.opened.has(box.id);
   return {state, body: [isOpen ? openedView(components, moment) : cellsView(bandOf(components, box.width), moment),

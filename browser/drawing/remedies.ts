@@ -2,10 +2,12 @@
 // `napkin why` finds. A trial of each one must show that it helps the users.
 import {h} from 'preact';
 import type {ComponentChild} from 'preact';
+import {Moment} from '../report/moment.ts';
 import {shapeOf} from '../report/shapes.ts';
+import {trafficOf} from '../report/state.ts';
 import {placesInWords} from '../report/words.ts';
 import type {Program} from '../workplace/program.ts';
-import type {Explanation, Remedy, Result} from '../workplace/result.ts';
+import type {Explanation, Remedy, Result, Why} from '../workplace/result.ts';
 import {byId, price} from '../workplace/text.ts';
 import type {Board} from './board.ts';
 import {press} from './controls.ts';
@@ -37,10 +39,15 @@ interface Answer {
   state: string;
   /** Of the last aim that was tried. */
   explained: Explanation[];
+  /** Of the aim of the offers, or else of the last one. */
+  evidence: string[];
   offers: Offer[];
   /** Missing after the search. */
   search?: AbortController;
 }
+
+/** What a search shows if no remedy is enough. */
+type Ending = Pick<Answer, 'state' | 'offers' | 'evidence'>;
 
 /** What the trials for one aim share. */
 interface Test {
@@ -52,7 +59,7 @@ interface Test {
 }
 
 const UNFINISHED = 'The search for remedies has not finished.';
-const NEXT_STEP = 'This removes the first cause. Another one remains, so ask again afterwards.';
+const NEXT_STEP = 'No change that napkin has tried is enough. This one removes the first cause; then ask again.';
 
 /** Writes a setting as of `--set`. */
 function applySetting(draft: Draft, setting: string): void {
@@ -71,18 +78,28 @@ function winsObjective(before: Result, after: Result): boolean {
     && verdicts.every(([wasMissed, verdict]) => wasMissed || verdict !== 'missed');
 }
 
-/** One victim, and what further runs have shown. */
-function evidenceOf({story, trials, withdrawn, givens}: Explanation): string[] {
-  return [...story,
-    ...trials.filter(one => one.confirms && one.without).map(one => `A run without "${one.without}" confirms it.`),
-    ...withdrawn ? [`Users suffer as much without "${withdrawn}".`] : [],
-    ...givens.map(({changes: [{key, from, to}]}) => `It also depends on ${key}: ${to} in place of ${from} would do.`)];
-}
+/** Objectives with the same cause repeat its sentences. */
+const evidenceOf = ({answer}: Why) => [...new Set([...answer.evidence, ...answer.details, ...answer.caveats])];
 
 function promiseOf({promise, seconds}: Aim, offers: Offer[]): string {
   const [subject, verb] = offers.length > 1 ? ['each of these', 'Each of these'] : ['this', 'This'];
   return (offers[0].isEnough ? `With ${subject}, ${promise}.` : `${verb} helps, but is not enough.`)
     + (seconds ? ' The run gets longer to show it.' : '');
+}
+
+function namesOf({design, playback}: Board): Names {
+  const {data} = playback.run!;
+  return {
+    server(address) {
+      const owner = data.components.find(({count, instances}) => count === 1 && instances[0]?.address === address);
+      return owner ? `the only server of ${owner.name}` : placesInWords(address, data);
+    },
+    worker: (component, resource) => design.workerOf(component, resource)?.id,
+    delivered(component, resource) {
+      const calls = playback.callsOf([design.partInResult(component)!], [design.workerOf(component, resource)!]);
+      return trafficOf(calls, new Moment(data, data.duration)).sent;
+    },
+  };
 }
 
 export class Remedies {
@@ -99,13 +116,10 @@ export class Remedies {
   async ask(): Promise<void> {
     if (this.current?.search) return;
     const {board, board: {desk, design}} = this;
-    const {result, data} = board.playback.run!;
-    const names: Names = {worker: (component, resource) => design.workerOf(component, resource)?.id, server(address) {
-      const owner = data.components.find(({count, instances}) => count === 1 && instances[0]?.address === address);
-      return owner ? `the only server of ${owner.name}` : placesInWords(address, data);
-    }};
+    const {result} = board.playback.run!;
+    const names = namesOf(board);
     const answer: Answer = this.answer = {version: desk.version, cause: causeOf(result!, names),
-      state: 'Trying remedies …', explained: [], offers: [], search: new AbortController()};
+      state: 'Trying remedies …', explained: [], evidence: [], offers: [], search: new AbortController()};
     board.playback.pause();
     board.draw();
     byId('mending').focus();
@@ -130,12 +144,13 @@ export class Remedies {
     const {board, current} = this;
     if (!current) return null;
     const lost = current.explained.find(one => one.lost_part)?.lost_part ?? '';
-    const evidence = current.explained.map(evidenceOf).find(({length}) => length > 0);
+    const evidence = current.evidence.filter(sentence => sentence !== lost).join(' ');
+    const onToggle = ({target}: Event) => (target as Element).scrollIntoView({block: 'nearest'});
     return h('div', {'id': 'remedies', 'aria-busy': Boolean(current.search)}, h('b', {}, current.cause),
       h('p', {}, `${lost} ${current.state} `, press('Read the report', () => board.judge.reveal(), {class: 'link'})),
       current.offers.map(offer => press([`${offer.label} `, h('small', {}, offer.facts.join('; '))],
         () => this.apply(offer), {class: 'remedy'})),
-      evidence && h('details', {}, h('summary', {}, 'Evidence'), h('p', {}, evidence.join(' '))));
+      evidence && h('details', {onToggle}, h('summary', {}, 'Evidence'), h('p', {}, evidence)));
   }
 
   /** Takes the first aim that has remedies, and returns how the search has ended. */
@@ -145,8 +160,8 @@ export class Remedies {
     const trials = new Trials(desk, this.program, signal);
     // The task of a lesson allows only certain settings.
     const cures = design.data.lesson ? [] : curesOf(board, result);
-    let partial: [Aim, Offer[]] | undefined;
-    let next: Offer | undefined;
+    let partial: Ending | undefined;
+    let next: Ending | undefined;
     for (const aim of aims) {
       const longer = aim.seconds ? [`run.duration=${aim.seconds}s`] : [];
       const settings = aim.objectives ? [...longer, `expect=${JSON.stringify(aim.objectives)}`, 'claims=[]'] : [];
@@ -165,17 +180,20 @@ export class Remedies {
       const why = await asked;
       if (!why || signal.aborted) return UNFINISHED;
       answer.explained = why.explained;
+      answer.evidence = evidenceOf(why);
       const found = new Map(why.explained.flatMap(one => one.remedies).map(one => [one.settings.join(), one]));
       for (const remedy of found.values()) await attempt(this.cureOf(remedy), remedy);
       if (signal.aborted) return UNFINISHED;
       if (answer.offers.length > 0) return promiseOf(aim, answer.offers);
-      if (tried.length > 0) partial ??= [aim, tried];
+      const {evidence} = answer;
+      if (tried.length > 0) partial ??= {state: promiseOf(aim, tried), offers: tried, evidence};
       const step = why.next_step && this.stepOf(why.next_step);
-      if (step) next ??= step;
+      if (step) next ??= {state: NEXT_STEP, offers: [step], evidence};
     }
-    answer.offers = partial?.[1] ?? (next ? [next] : []);
-    return partial ? promiseOf(...partial) : next ? NEXT_STEP
-      : answer.explained.find(one => one.no_remedy)?.no_remedy ?? 'No change that napkin has tried helps the users.';
+    const ending = partial ?? next;
+    Object.assign(answer, ending);
+    return ending?.state
+      ?? answer.explained.find(one => one.no_remedy)?.no_remedy ?? 'No change that napkin has tried helps the users.';
   }
 
   private cureOf({changes, settings, gives_up: losses, risks}: Remedy): Cure {

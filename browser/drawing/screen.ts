@@ -21,6 +21,7 @@ import {goalsOf} from './goals.ts';
 import {hasHarm} from './harm.ts';
 import {inspectorOf} from './inspector.ts';
 import {leverOf} from './lever.ts';
+import {playedLoadView} from './loads.ts';
 import {followMove, moveAdviceOf} from './moves.ts';
 import {Remedies} from './remedies.ts';
 import {scoreOf} from './score.ts';
@@ -134,6 +135,10 @@ export class Screen implements Display {
       // Between two runs the controls stay, or else the settings below them would move under the pointer.
       byId('at-moment').inert = !board.playback.moment;
       if (board.playback.moment) render([breakingView(board, part), this.insideView(part)], byId('at-moment'));
+    }
+    if (part?.path.length) {
+      byId('played-load').style.visibility = board.playback.moment ? '' : 'hidden';
+      if (board.playback.moment) render(playedLoadView(board, part), byId('played-load'));
     }
     this.canvas.draw();
   }

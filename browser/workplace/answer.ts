@@ -2,7 +2,7 @@
 import {button, html} from '../report/dom.ts';
 import type {Desk} from './desk.ts';
 import type {Outcome} from './program.ts';
-import {printed} from './text.ts';
+import {printed, withoutSlot} from './text.ts';
 
 export class Answer {
   frame?: HTMLIFrameElement;
@@ -31,17 +31,18 @@ export class Answer {
   show(outcome: Outcome, version: string): void {
     const pages = Object.entries(outcome.files).filter(([path]) => path.endsWith('.html'));
     const errors = outcome.errors.trim();
+    const output = withoutSlot(outcome.output, 'Next');  // a page has no terminal
     this.version = version;
     // The page of a scenario has no access to this page, its storage or the network.
     this.frame = pages.length > 0 ? html('iframe', {title: this.title, sandbox: 'allow-scripts', srcdoc: pages[0][1]})
       : undefined;
     if (!this.frame) {
-      this.body.replaceChildren(printed([errors, outcome.output].filter(Boolean).join('\n\n')));
+      this.body.replaceChildren(printed([errors, output].filter(Boolean).join('\n\n')));
     } else {
       const summary = html('summary', {}, printed(errors).textContent.split('\n')[0]);
       this.body.replaceChildren(
         ...errors ? [html('details', {class: 'messages'}, summary, printed(errors))] : [],
-        ...pages.length > 1 ? [printed(outcome.output), this.choice(pages)] : [],
+        ...pages.length > 1 ? [printed(output), this.choice(pages)] : [],
         this.frame);
     }
     this.markAge();

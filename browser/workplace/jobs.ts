@@ -14,6 +14,8 @@ export function verdictOf(status: number): [string, Tone] {
 
 export class Jobs {
   private running?: AbortController;
+  /** The last share of the job, as long as its end is known. */
+  private share?: number;
   private readonly bar = byId<HTMLProgressElement>('progress');
 
   constructor(private readonly program: Program) {
@@ -42,6 +44,7 @@ export class Jobs {
     const running = this.running = new AbortController();
     const start = performance.now();
     this.say(`${activity} …`);
+    this.share = 0;
     this.bar.removeAttribute('value');
     this.bar.hidden = byId('stop').hidden = false;
     byId('panels').setAttribute('aria-busy', 'true');
@@ -52,7 +55,9 @@ export class Jobs {
   }
 
   private show({share, details}: Progress): void {
-    this.bar.value = share;
+    this.share = this.share !== undefined && share >= this.share ? share : undefined;
+    if (this.share) this.bar.value = this.share;
+    else this.bar.removeAttribute('value');
     byId('details').textContent = details;
   }
 

@@ -212,7 +212,7 @@ export class Judge {
     // The open lesson judges the text, also if the text no longer names it.
     const options = [...settings, ...lesson === named ? [] : [`lesson=${String(lesson)}`]].map(one => `--set=${one}`);
     const [check, run] = ['check', 'run'].map(word =>
-      desk.command([word, desk.fileName, '--out=/out/run', ...options]));
+      desk.command([word, desk.fileName, '--out=/out/run', '--verbose', ...options]));
     return async () => {
       const checked = await jobs.run('Running', check);
       if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;

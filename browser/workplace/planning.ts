@@ -6,11 +6,9 @@ import {verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
 import {PLAN_QUESTIONS} from './plan_questions.ts';
 import type {Command} from './program.ts';
-import {byId} from './text.ts';
+import {byId, withoutSlot} from './text.ts';
 
 const LETTER_PIXELS = 7.9;
-/** The verdicts that a search prints on its way, with their wrapped lines. They are no warnings about its answer. */
-const INTERIM = /^so far: .*\n( {2}.*\n)*/gm;
 
 /** Keeps the choice of the user if it is still offered. */
 function offer(select: HTMLSelectElement, choices: [value: string, label: string][]): void {
@@ -27,7 +25,7 @@ async function ask({desk, jobs, mayRun}: Parts, activity: string, answer: Answer
   // The page of the answer says what the statuses 0 and 1 mean for this question.
   const [headline, tone] = outcome.status <= 1 ? ['Answered', 'faint'] as const : verdictOf(outcome.status);
   jobs.say(headline, tone, outcome.seconds);
-  answer.show({...outcome, errors: outcome.errors.replace(INTERIM, '')}, version);
+  answer.show(outcome, version);
 }
 
 /** The estimate follows the text. That of an answer takes seconds, so an edit ends it. */
@@ -40,8 +38,9 @@ export function keepEstimate({desk, program, tabs}: Parts): void {
     running = new AbortController();
     const {version} = desk;
     const columns = Math.floor((byId('estimate').clientWidth - 48) / LETTER_PIXELS);
-    const outcome = await program.run({...desk.command(['estimate', desk.fileName]), columns}, running);
-    if (outcome) answer.show(outcome, version);
+    const outcome = await program.run({...desk.command(['estimate', desk.fileName, '--verbose']), columns}, running);
+    // The formulas are the basis here, and that line only points to them.
+    if (outcome) answer.show({...outcome, output: withoutSlot(outcome.output, 'Basis')}, version);
   };
   const answer = new Answer(byId('estimate'), desk, 'Estimate', () => void calculate());
   tabs.onShow('estimate', () => void calculate());

@@ -15,7 +15,7 @@ export interface Command {
 }
 
 export interface Progress {
-  /** Of the work that is done. */
+  /** Of the work that is done. It is 0 in a search, and falls if further runs become necessary. */
   share: number;
   details: string;
 }

@@ -51,17 +51,16 @@ export interface Remedy {
 
 export interface Explanation {
   cause: Cause;
-  story: string[];
-  trials: {confirms: boolean, without: string}[];
   /** An event that the run has blamed wrongly. */
   withdrawn: string;
   lost_part?: string;
   no_remedy?: string;
   remedies: Remedy[];
-  givens: Remedy[];
 }
 
 export interface Why {
+  /** The sentences of the printed answer. */
+  answer: {evidence: string[], details: string[], caveats: string[]};
   explained: Explanation[];
   /** A change that removes the first cause, if no remedy is enough. */
   next_step?: Remedy | null;

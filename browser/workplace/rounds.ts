@@ -2,6 +2,7 @@
 import {currentView} from '../drawing/views.ts';
 import {button, html} from '../report/dom.ts';
 import type {JudgedRound, Judgement, Question} from './contents.ts';
+import {questionIn} from './editions.ts';
 import {settingEdit} from './edits.ts';
 import {verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
@@ -17,6 +18,11 @@ type Judged = Attempt & {judgement: Judgement, seed: string};
 
 function score({passed, rounds}: Judgement): string {
   return `${passed} of ${rounds.length} rounds`;
+}
+
+/** For a question whose runs are smaller than its story. */
+function scaleOf({runs, real_loads: loads}: JudgedRound): string {
+  return runs === 0 ? '' : loads?.length ? ' scaled down, with loads at the real size' : ' scaled down';
 }
 
 /** Nothing if the command ended before its verdict. */
@@ -177,21 +183,26 @@ export class Rounds {
 
   private verdicts(attempt: Judged): HTMLElement[] {
     const {judgement} = attempt;
+    const {work, files} = this.parts.desk;
+    const file = `${work.name}.yaml`;
+    const {real, scale} = questionIn(file, {...files, [file]: attempt.text});
     return [html('h2', {}, `${score(judgement)} passed`),
       html('p', {class: 'grades'}, ...(judgement.grades ?? []).map(({name, verdict}) =>
         html('b', {class: SIGNS[verdict][1]}, `${SIGNS[verdict][0]} ${name}`))),
       html('p', {class: 'faint'}, `Attempt ${attempt.number}, with seed ${attempt.seed || judgement.seed}: `
         + `${price(judgement.cost, judgement)} a month, of at most ${price(judgement.budget, judgement)}.`,
       typeof judgement.par === 'number' && ` Par is ${price(judgement.par, judgement)}.`),
-      html('ol', {}, ...judgement.rounds.map((round, index) => this.roundItem(attempt, round, index)))];
+      html('ol', {}, ...judgement.rounds.map((round, index) =>
+        this.roundItem(attempt, round, index, Boolean(real ?? scale))))];
   }
 
-  private roundItem(attempt: Judged, round: JudgedRound, index: number): HTMLElement {
+  private roundItem(attempt: Judged, round: JudgedRound, index: number, isScaled: boolean): HTMLElement {
     const [sign, tone, word] = SIGNS[round.verdict];
     return html('li', {'data-round': round.name},
       html('span', {'class': tone, 'role': 'img', 'aria-label': word}, sign),
       html('div', {}, html('b', {}, `${index + 1}. ${round.title}`),
         round.runs > 1 && round.runs_lost > 0 && ` (${round.runs_lost} of ${round.runs} runs)`,
+        isScaled && html('small', {class: 'faint'}, scaleOf(round)),
         html('p', {}, `${round.text} `, round.moment_ns !== null && button('Watch it',
           () => void this.watch(attempt, {round: round.name}),
           {class: 'link', title: `The replay of round ${index + 1}`})),

@@ -40,6 +40,13 @@ export function printed(text: string, onHelp?: OnHelp): HTMLElement {
   return block;
 }
 
+/** Leaves out one labelled entry of the foot of a printed answer, which is its last paragraph (reports/findings.h). */
+export function withoutSlot(output: string, label: 'Basis' | 'Next'): string {
+  const foot = output.lastIndexOf('\n\n') + 1;
+  const entry = new RegExp(`^ {2}${label} {2,}(?:.*\\\\\\n)*.*\\n(?: {3}.*\\n)*`, 'm');
+  return output.slice(0, foot) + output.slice(foot).replace(entry, '');
+}
+
 export function price(amount: number | null, {currency}: {currency: string}): string {
   return amount === null ? 'an unknown price'
     : amount.toLocaleString('en-US', {style: 'currency', currency, maximumFractionDigits: amount < 100 ? 2 : 0});

@@ -18,6 +18,7 @@
 #include "cli/process/interrupt.h"
 #include "cli/process/watchdog.h"
 #include "cli/summary_options.h"
+#include "reports/check_findings.h"
 #include "reports/check_json.h"
 #include "reports/files/atomic_file.h"
 #include "reports/junit.h"
@@ -37,15 +38,33 @@ constexpr const char* kCheckFooter =
     "not stable; 4 stopped by a budget; 5 an audit failed. For several scenarios, the\n"
     "most severe status is returned, in the order 130 and 143, 5, 2, 1, 4, 3, 0.";
 
+/// True if the command is about one scenario with a verdict, which gets an answer in place of a
+/// list.
+bool is_one_answer(const CheckArguments& arguments, std::span<const CheckedScenario> all) {
+  return arguments.files.size() == 1 && all.size() == 1 && all.front().row.empty() &&
+         reports::trouble_of(all.front()).empty() && !judges_nothing(all.front());
+}
+
 void print_checked(const CheckArguments& arguments, const std::vector<Checked>& of_file) {
-  reports::SummaryOptions options = summary_options(arguments.colour);
-  options.details = arguments.verbose;
+  reports::SummaryOptions options = summary_options(arguments.colour, arguments.how.verbose);
   const std::vector<CheckedScenario> rows = collected(of_file, &Checked::scenario);
-  std::fputs((reports::rows_of_table(rows) > 0 ? reports::check_text(rows, options)
-              : rows.empty()                   ? std::string()
-                                               : reports::check_text(rows.front(), options))
-                 .c_str(),
-             text_stream_of(arguments));
+  std::string text;
+  if (is_one_answer(arguments, rows)) {
+    // The next commands lack --without, and the verdict of a lesson is its own.
+    reports::Invocation asked = invocation_of(arguments.scenario);
+    asked.file =
+        arguments.without.empty() && of_file.front().lesson == 0 ? arguments.files.front() : "";
+    options.lines_max = reports::kSummaryLinesMax / 2;
+    const int status = check_status_of(rows.front().result);
+    const Verdict verdict = status == kMet      ? Verdict::kMet
+                            : status == kMissed ? Verdict::kMissed
+                                                : Verdict::kInconclusive;
+    text = reports::findings_of(rows.front(), verdict, asked).text(options);
+  } else if (!rows.empty()) {
+    text = reports::rows_of_table(rows) > 0 ? reports::check_text(rows, options)
+                                            : reports::check_text(rows.front(), options);
+  }
+  std::fputs(text.c_str(), text_stream_of(arguments));
   if (of_file.size() == 1 && of_file.front().lesson != 0 && of_file.front().status == kMet) {
     fmt::print(text_stream_of(arguments), "Lesson {} is solved.\n", of_file.front().lesson);
   }
@@ -106,7 +125,6 @@ Command check_command() {
               &arguments->mutation_effort,
               "Events for the removals of a scenario (200M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
-  command.add("-v,--verbose", &arguments->verbose, "Print all notices");
   command.add("--json", &arguments->json, "Print the verdicts as JSON");
   command.add("--junit", &arguments->junit, "Write the verdicts as JUnit XML", {.type = "FILE"});
   command.add(
@@ -120,7 +138,7 @@ Command check_command() {
               &arguments->rows_max,
               "Check only the first rows of each table",
               {.type = "NUMBER", .range = {1, 1000}});
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.study.effort,
               "Events for further runs, and to run on (20M)",
@@ -184,7 +202,9 @@ CheckedFiles check_files(const CheckArguments& arguments, const std::vector<std:
 }
 
 void report(const CheckArguments& arguments, const std::vector<CheckedScenario>& scenarios) {
-  std::fputs(reports::check_totals(scenarios).c_str(), text_stream_of(arguments));
+  if (!is_one_answer(arguments, scenarios)) {
+    std::fputs(reports::check_totals(scenarios).c_str(), text_stream_of(arguments));
+  }
   std::fputs(arguments.json ? reports::check_json(scenarios).c_str() : "", stdout);
   std::fflush(stdout);
   if (!arguments.junit.empty()) {

@@ -25,7 +25,6 @@ struct CheckArguments {
   bool json = false;
   bool mutate = false;
   int mutation_effort = 200'000'000;
-  bool verbose = false;
 
   /// True if it repeats the faults of a timeline, runs on, and tries the ends of ranges.
   [[nodiscard]] bool is_thorough() const { return how.study.fault_runs == FaultRuns::kSeveral; }

@@ -98,7 +98,8 @@ std::vector<std::string> gone_operations(const Sides& sides) {
 /// Writes the files and returns an exit status. Only a folder that the user named must be writable.
 int save(const std::filesystem::path& folder,
          const std::vector<reports::OutputFile>& files,
-         const CompareArguments& arguments) {
+         const CompareArguments& arguments,
+         reports::Findings& answer) {
   std::int64_t bytes = 0;
   for (const reports::OutputFile& file : files) {
     bytes += static_cast<std::int64_t>(file.bytes.size());
@@ -121,9 +122,7 @@ int save(const std::filesystem::path& folder,
                printable(error.what()));
     return kMet;
   }
-  if (!arguments.json) {
-    fmt::print("Results  {}\n", shorten_middle(printable((folder / "report.html").string()), 70));
-  }
+  answer.label("Results", (folder / "report.html").string());
   return kMet;
 }
 
@@ -179,17 +178,18 @@ int compare(const CompareArguments& arguments) {
   text.replications = before.values.replications.size();
   text.has_other_names = components(before) != components(after);
   text.steady_seconds = after.values.is_steady ? after.values.measured_seconds : 0;
-  const reports::SummaryOptions options = summary_options(arguments.colour);
   const std::string json = reports::comparison_json(text, changes);
-  std::fputs((arguments.json ? json : reports::comparison_summary(text, changes, options)).c_str(),
-             stdout);
+  reports::Findings answer = reports::findings_of(text, changes);
   explain_incomparable(sides.incomparable, arguments);
   const int saved =
       save(folder,
            {{"comparison.json", json},
             {"report.html", reports::html::comparison_page(text, changes, before.run, after.run)}},
-           arguments);
-  std::fputs(reports::gate_text(text, options).c_str(), arguments.json ? stderr : stdout);
+           arguments,
+           answer);
+  std::fputs(arguments.json ? json.c_str() : "", stdout);
+  std::fputs(answer.text(summary_options(arguments.colour, arguments.how.verbose)).c_str(),
+             arguments.json ? stderr : stdout);
   return worse_of(worse_of(saved, sides.status()), status_of(text.gate.verdict));
 }
 
@@ -313,7 +313,7 @@ Command compare_command() {
               "Fail on a change, such as \"p99(send) > +10%\"",
               {.type = "CHANGE", .check = mistake_in_limit});
   add_budget_options(command, arguments->budget);
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   command.add("--effort",
               &arguments->effort,
               "Events for further runs, and to run on (20M)",

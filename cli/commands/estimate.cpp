@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/commands/plan_output.h"
 #include "cli/price_arguments.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
@@ -37,10 +38,10 @@ struct EstimateArguments {
 void print_estimate(const EstimateArguments& arguments,
                     const std::vector<planning::EstimateSection>& sections,
                     const planning::Bill& bill) {
-  const std::string text =
-      arguments.json ? reports::json_of(sections, bill).pretty() + "\n"
-                     : reports::estimate_text(sections, summary_options(arguments.colour));
-  std::fputs(text.c_str(), stdout);
+  print_plan({.json = arguments.json, .colour = arguments.colour, .verbose = arguments.how.verbose},
+             reports::findings_of(sections, bill, invocation_of(arguments.scenario)),
+             reports::json_of(sections, bill),
+             {});
 }
 
 LoadedScenario load_as(const ScenarioArguments& arguments, TreeRewrite rewrite) {
@@ -158,7 +159,7 @@ Command estimate_command() {
   command.add("--run", &arguments->run, "Also simulate, and show the measured values");
   command.add("--json", &arguments->json, "Print JSON instead of tables");
   add_prices_option(command, arguments->prices);
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   add_colour_option(command, arguments->colour);
   return command;
 }

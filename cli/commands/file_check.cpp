@@ -16,12 +16,14 @@
 #include "cli/range_check.h"
 #include "cli/removed_mechanism.h"
 #include "cli/warnings.h"
+#include "planning/changing_load.h"
 #include "reports/files/format_registry.h"
 #include "sim/base/parallel.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/script_error.h"
 #include "sim/measure/assessment.h"
+#include "sim/model/system_model.h"
 #include "teaching/lessons/lesson_task.h"
 
 namespace napkin::cli {
@@ -103,6 +105,9 @@ Checked check_scenario(const CheckArguments& arguments,
   Checked checked{reports::checked_scenario(scenario.file, run.result),
                   trouble.empty() ? status : worse_of(status, kBadInput)};
   checked.scenario.row = row.name;
+  const bool has_one_load =
+      run.result.has_constant_load && planning::highest_load_factor(loaded.plan) <= 1;
+  checked.scenario.load = has_one_load ? requests_of_users(loaded.plan) : 0;
   locate_verdicts(loaded.plan, row, checked.scenario.result);
   return checked;
 }

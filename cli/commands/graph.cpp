@@ -89,7 +89,7 @@ std::string answer(const ScenarioPlan& plan,
                    const std::string& stop_reason,
                    const reports::SummaryOptions& options) {
   if (!stop_reason.empty()) {
-    return wrap(printable(reports::stopped_text(stop_reason)), options.width) + "\n";
+    return wrap(printable("No result: the search was " + stop_reason + "."), options.width) + "\n";
   }
   std::vector<std::string> names;
   for (const ComponentTrial& trial : trials) {

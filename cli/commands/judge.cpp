@@ -93,32 +93,38 @@ int show_reference(JudgeOptions options) {
   return kMet;
 }
 
-void print_next_steps(const JudgeArguments& arguments, const reports::JudgedAnswer& answer) {
+void add_next_steps(const JudgeArguments& arguments,
+                    const JudgeOptions& options,
+                    const reports::JudgedAnswer& answer,
+                    reports::Findings& findings) {
   const planning::DesignVerdict& verdict = answer.verdict.value();
   const bool is_passed = verdict.verdict() == Verdict::kMet;
   const auto open = std::ranges::find_if(
       verdict.rounds, [](const auto& round) { return round.verdict != Verdict::kMet; });
   const questions::Question& question = *verdict.question;
-  const auto say = [&arguments](const std::string& text) {
-    fmt::print("\n{}\n", wrap(printable(text), summary_options(arguments.colour).width));
-  };
   if (!question.real && question.edition == 1 && question.has_own_second_edition &&
       arguments.edition == 0) {
-    say("Edition 1 does not ask whether the design scales. For the size of the story, write "
+    findings.caveat(
+        "Edition 1 does not ask whether the design scales. For the size of the story, write "
         "edition: 2 into the design, and state the real fleet.");
   }
   for (const auto& [name, round] : question.rounds) {
     if (round.is_follow_up && is_passed && arguments.round.empty()) {
-      say(fmt::format("A follow-up: {} It has no budget. To judge it, add --round {}.",
-                      round.about.empty() ? round.title + "." : round.about,
-                      name));
+      findings.say(fmt::format("A follow-up: {} It has no budget. To judge it, add --round {}.",
+                               round.about.empty() ? round.title + "." : round.about,
+                               name));
     }
   }
+  reports::Invocation asked = invocation_of(options.answer);
+  asked.options +=
+      (arguments.question.empty() ? "" : " --question " + shell_word(arguments.question)) +
+      (arguments.edition == 0 ? "" : fmt::format(" --edition {}", arguments.edition)) +
+      (arguments.round.empty() ? "" : " --round " + shell_word(arguments.round));
   if (!is_passed && answer.hints < reports::hints_of(verdict, *open).size()) {
-    fmt::print("\nFor a hint, add --hint{}.\n",
-               answer.hints == 0 ? "" : fmt::format("={}", answer.hints + 1));
+    findings.next(asked.command(
+        "judge", {}, answer.hints == 0 ? " --hint" : fmt::format(" --hint={}", answer.hints + 1)));
   } else if (!verdict.question->reference.empty() && arguments.round.empty()) {
-    fmt::print("\nFor another design and its cost, add --reference.\n");
+    findings.next(asked.command("judge", {}, " --reference"));
   }
 }
 
@@ -136,8 +142,10 @@ int judge_one(const JudgeArguments& arguments, JudgeOptions options) {
   if (arguments.json) {
     fmt::print("{}\n", reports::judge_json(judged.answer).pretty());
   } else {
-    fmt::print("{}", reports::judge_text(judged.answer, summary_options(arguments.colour)));
-    print_next_steps(arguments, judged.answer);
+    const reports::SummaryOptions layout = summary_options(arguments.colour, arguments.how.verbose);
+    reports::Findings findings = reports::findings_of(judged.answer, layout);
+    add_next_steps(arguments, options, judged.answer, findings);
+    fmt::print("{}", findings.text(layout));
   }
   return judged.status;
 }
@@ -254,7 +262,7 @@ Command judge_command() {
   add_setting_options(command, arguments->answer);
   std::erase_if(command.options, [](const Option& option) { return option.names == "--slice"; });
   add_result_folder_options(command, arguments->folder);
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   add_colour_option(command, arguments->colour);
   return command;
 }

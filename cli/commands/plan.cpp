@@ -8,12 +8,13 @@
 #include <fmt/format.h>
 
 #include "cli/command.h"
-#include "cli/commands/plan_output.h"
+#include "cli/commands/plan_arguments.h"
 #include "cli/open_inputs.h"
 #include "cli/output_paths.h"
 #include "cli/price_arguments.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/process/progress.h"
 #include "cli/simulate.h"
 #include "cli/summary_options.h"
 #include "cli/sweep/crew.h"
@@ -32,7 +33,6 @@
 #include "reports/planning/whole_plan_findings.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/base/shell_word.h"
 #include "sim/base/terminal_text.h"
 #include "sim/spec/evidence_keys.h"
 
@@ -44,24 +44,6 @@ constexpr const char* kPlanFooter =
     "Without a question, the section planning of the scenario gives the whole plan.\n"
     "Status: 0 the system handles the load, survives, or has a fix; 1 it does not;\n"
     "3 napkin cannot tell; 4 a budget stopped the search.";
-
-/// Arguments of `napkin plan`.
-struct PlanArguments {
-  ScenarioArguments scenario;
-  SimulateArguments how{.study = kStudyOfPlan};
-  std::string max;                ///< the parameter to raise
-  std::string survive;            ///< "any 1 of web, rows"
-  std::string min;                ///< "cost"
-  std::vector<std::string> vary;  ///< "web.replicas=2..20", for `min`
-  std::string target;             ///< "load=5k/s": the load to plan for
-  std::string reserve;            ///< "20%"
-  std::string prices;             ///< a file
-  bool fix = false;
-  bool move = false;
-  bool availability = false;
-  PlanOutput output;
-  std::optional<double> failed_load;  ///< of the real system, by the evidence
-};
 
 OpenWaits open_waits_of(const planning::Trials& trials) {
   return {trials.whole_plan(), trials.highest_load(), trials.highest_load()};
@@ -93,31 +75,40 @@ int print_answer(const PlanArguments& arguments,
                }));
   document.set("events", trials.effort().events);
   if (!open.fixed_hit_ratios.empty()) {
-    answer.say_first(open.fixed_hit_ratios + ".");
+    answer.caveat(open.fixed_hit_ratios + ".", true);
     document.set("fixed_hit_ratios", evidence_keys(trials.whole_plan()).fixed_hit_ratios);
   }
   if (const Notice* const fit = trials.notices().find(NoticeCode::kEvidence);
       fit != nullptr && only_load(evidence_keys(trials.whole_plan()))) {
-    answer.say_first(fit->text + ".");
+    answer.caveat(fit->text + ".", true);
   }
   if (!open.names.empty()) {
-    answer.say_first(open.text());
+    answer.caveat(open.text(), true);
+    answer.qualify(open.is_upper_bound() ? "that is an upper bound" : "that may be too high");
+    if (verdict != report.verdict()) {
+      answer.withhold_verdict();
+    }
     document.set("upper_bound", open.is_upper_bound());
     document.set("unknown_waits", open.names);
     document.set("verdict", to_string(verdict));
   }
   if (const Notices& notices = trials.notices(); !notices.all.empty()) {
-    // The first lines have told the evidence, and the range of a capacity.
+    // Other caveats have told the evidence, and the range of a capacity.
     const bool has_range = std::is_same_v<Report, planning::CapacityReport> && open.names.empty();
     const Notices others = notices.only([&](const Notice& one) {
       return one.code != NoticeCode::kEvidence &&
              (one.code != NoticeCode::kLowLoadCpu || !has_range);
     });
-    answer.qualify(verdict == Verdict::kMet ? reports::doubt_clause(others) : "");
-    reports::add_notices(others, answer);
+    const std::string doubt = verdict == Verdict::kMet ? reports::doubt_clause(others) : "";
+    // The reader of a whole plan would not understand the words of a doubt.
+    answer.qualify(std::is_same_v<Report, planning::WholePlan> && !doubt.empty()
+                       ? "an assumption may not hold, so an engineer should read the caveats"
+                       : doubt);
+    answer.add_notices(others);
     document.set("warnings", notices.texts());
     document.set("notices", reports::notices_json(notices));
   }
+  SearchProgress::finish();
   if (is_stopped && arguments.output.json) {
     std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
   }
@@ -132,18 +123,10 @@ std::string mistake_in_reserve(const std::string& text) {
              : "expected a reserve from 0% to 1000%, found " + quote(text);
 }
 
-planning::Conditions conditions_of(const PlanArguments& arguments) {
-  return {arguments.survive,
-          arguments.reserve.empty()
-              ? 0
-              : parse_quantity(arguments.reserve, QuantityKind::kRatio)->value,
-          arguments.availability};
-}
-
 planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& prices = {}) {
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
-  show_verdicts(runner, arguments.how.quiet);
-  show_guesses(runner, prices.currency(), arguments.how.quiet);
+  show_verdicts(runner, arguments.how.verbose);
+  show_answers(runner, prices.currency());
   planning::Trials trials({request_of(arguments.scenario), std::move(runner), arguments.how.study});
   if (!Crew::is_helping()) {
     print_warnings(trials.load({}).plan);
@@ -163,7 +146,8 @@ int plan_capacity(const PlanArguments& arguments) {
   const OpenWaits open(whole,
                        requests * report.load().value_or(report.answer.capacity.load.value_or(0)),
                        requests * report.wanted);
-  const reports::Findings answer = reports::findings_of(report, request_of(arguments.scenario));
+  const reports::Findings answer =
+      reports::findings_of(report, invocation_of(arguments.scenario), arguments.max);
   return print_answer(arguments,
                       trials,
                       open,
@@ -183,7 +167,7 @@ int plan_cost(const PlanArguments& arguments) {
                       open_waits_of(trials),
                       "lowest " + arguments.min,
                       report,
-                      reports::findings_of(report));
+                      reports::findings_of(report, at_planned_load(arguments, trials)));
 }
 
 int plan_survival(const PlanArguments& arguments) {
@@ -201,7 +185,7 @@ int plan_survival(const PlanArguments& arguments) {
                       open_waits_of(trials),
                       "survives " + arguments.survive,
                       report,
-                      reports::findings_of(report));
+                      reports::findings_of(report, at_planned_load(arguments, trials)));
 }
 
 int plan_fix(const PlanArguments& arguments) {
@@ -214,7 +198,7 @@ int plan_fix(const PlanArguments& arguments) {
                       open_waits_of(trials),
                       "what to change",
                       report,
-                      reports::findings_of(report, request_of(arguments.scenario)));
+                      reports::findings_of(report, at_planned_load(arguments, trials)));
 }
 
 int plan_data_move(const PlanArguments& arguments) {
@@ -240,16 +224,6 @@ int plan_availability(const PlanArguments& arguments) {
                       reports::findings_of(report));
 }
 
-/// The options that change the answer.
-std::string repeating_command(const PlanArguments& arguments) {
-  const ScenarioArguments& scenario = arguments.scenario;
-  std::string line = command_line("napkin plan", scenario.file, scenario.settings);
-  line += scenario.seed.empty() ? "" : " --seed " + scenario.seed;
-  line += arguments.prices.empty() ? "" : " --prices " + shell_word(arguments.prices);
-  const int effort = arguments.how.study.effort;
-  return line + (effort == kVariantEffort ? "" : " --effort " + std::to_string(effort));
-}
-
 int plan_whole(const PlanArguments& arguments) {
   const PriceBook prices = read_prices(arguments.prices);
   planning::Trials trials = plan_trials(arguments, prices);
@@ -261,64 +235,21 @@ int plan_whole(const PlanArguments& arguments) {
   const planning::WholePlan plan = planning::make_whole_plan(
       trials,
       prices,
-      [&arguments](const std::string& work) {
-        if (!arguments.how.quiet) {
-          std::fputs(("plan: " + printable(work) + "\n").c_str(), stderr);
-        }
-      },
+      [](const std::string& work) { SearchProgress::tell_work("Now " + work); },
       unasked);
   const std::chrono::year_month_day today(
       std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
-  return print_answer(arguments,
-                      trials,
-                      open_waits_of(trials),
-                      fmt::format("capacity plan of {}-{:02}-{:02}",
-                                  int{today.year()},
-                                  unsigned{today.month()},
-                                  unsigned{today.day()}),
-                      plan,
-                      reports::findings_of(plan, repeating_command(arguments)),
-                      plan.name);
-}
-
-[[noreturn]] void refuse_plan(const std::string& message, const std::string& hint) {
-  throw UsageError("napkin: " + message + "\n  hint: " + hint + "\n");
-}
-
-/// Returns false if there is no question, which asks for the whole plan.
-bool has_question(const PlanArguments& arguments) {
-  const bool is_search = !arguments.max.empty() || !arguments.min.empty() || arguments.fix;
-  const int questions = int{!arguments.max.empty()} + int{!arguments.min.empty()} +
-                        int{!arguments.survive.empty() && !is_search} + int{arguments.fix} +
-                        int{arguments.move} +
-                        int{arguments.availability && arguments.min.empty() && !arguments.fix};
-  if (questions > 1) {
-    refuse_plan("plan expects one question",
-                "--survive goes with --max, --min or --fix; --availability with the last two");
-  }
-  if (arguments.min.empty() != arguments.vary.empty()) {
-    refuse_plan("--min and --vary belong together", "write --min cost --vary web.replicas=2..8");
-  }
-  if (!arguments.reserve.empty() && !is_search) {
-    refuse_plan("--reserve needs --max, --min or --fix",
-                "for the whole plan, write --set planning.reserve=" + arguments.reserve);
-  }
-  if (!arguments.target.empty() && questions == 0) {
-    refuse_plan("--for needs a question", "for the whole plan, write --set in place of --for");
-  }
-  if (!arguments.prices.empty() && questions == 1 && arguments.min.empty() && !arguments.fix &&
-      !arguments.move) {
-    refuse_plan("this question has no prices", "remove --prices");
-  }
-  const bool may_slice =
-      is_search ? !arguments.max.empty() && arguments.survive.empty() : !arguments.survive.empty();
-  if (!arguments.scenario.slice.empty() && !may_slice) {
-    const std::string question = arguments.fix           ? "--fix"
-                                 : arguments.min.empty() ? "this question"
-                                                         : "--min";
-    refuse_plan(question + " needs the whole system", "remove --slice");
-  }
-  return questions == 1;
+  return print_answer(
+      arguments,
+      trials,
+      open_waits_of(trials),
+      fmt::format("capacity plan of {}-{:02}-{:02}",
+                  int{today.year()},
+                  unsigned{today.month()},
+                  unsigned{today.day()}),
+      plan,
+      reports::findings_of(plan, invocation_of(arguments.scenario), repeating_command(arguments)),
+      plan.name);
 }
 
 /// The files get the reason too, so that no earlier answer stays in them.
@@ -341,6 +272,7 @@ int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = k
 int plan(PlanArguments arguments) {
   const bool is_whole = !has_question(arguments);
   arguments.how.quiet = arguments.how.quiet || Crew::is_helping();
+  arguments.output.verbose = arguments.how.verbose;
   check_outputs({arguments.output.page, arguments.output.markdown},
                 {arguments.scenario.file, arguments.prices});
   add_varied_places(arguments.scenario, arguments.vary);
@@ -354,6 +286,7 @@ int plan(PlanArguments arguments) {
     refuse_plan("plan expects one question, or a section planning in the scenario",
                 "write --max load, --min cost, --fix, or --survive \"any 1 of web, rows\"");
   }
+  const SearchProgress progress(!arguments.how.quiet, arguments.how.verbose);
   if (std::optional<NoAnswer> none = for_unknown_facts(scenario.plan)) {
     return give_no_answer(arguments, std::move(*none));
   }
@@ -368,7 +301,8 @@ int plan(PlanArguments arguments) {
     arguments.failed_load = evidence.failed_load;
   } catch (const traced::CalibrationStopped& stopped) {
     NoAnswer none{{}, {{"complete", false}, {"incomplete_reason", stopped.reason}}};
-    none.findings.say("No result, because the check of the evidence was " + stopped.reason + ".");
+    none.findings.answer(Verdict::kInconclusive,
+                         "The check of the evidence was " + stopped.reason + ".");
     return give_no_answer(arguments, std::move(none), kStopped);
   }
   return is_whole                 ? plan_whole(arguments)
@@ -414,7 +348,7 @@ Command plan_command() {
               "Load to plan for (that of the scenario): load=5k/s",
               {.type = "LOAD"});
   add_prices_option(command, arguments->prices);
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.study.effort,
               "Further events for an inconclusive variant (3M)",

@@ -1,4 +1,4 @@
-// Where the answer of `plan` goes, and the verdicts on the way to it.
+// Where the answer of a search goes, and the verdicts on the way to it.
 #pragma once
 
 #include <string>
@@ -6,15 +6,16 @@
 #include "planning/cost/price_book.h"
 #include "planning/runner.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::cli {
 
 struct PlanOutput {
   bool json = false;
-  std::string page;      ///< file for the answer as HTML; empty: none
-  std::string markdown;  ///< the same for Markdown
+  std::string page{};      ///< file for the answer as HTML; empty: none
+  std::string markdown{};  ///< the same for Markdown
   std::string colour = "auto";
+  bool verbose = false;
 };
 
 struct PlanTitle {
@@ -26,16 +27,14 @@ struct PlanTitle {
 /// Prints the answer or its JSON, and writes the wanted files.
 void print_plan(const PlanOutput& output,
                 const reports::Findings& answer,
-                const reports::Json& document,
+                reports::Json document,
                 const PlanTitle& title);
 
-/// After its first verdict, a search keeps its results at a signal. Unless it is quiet, it prints
-/// each verdict to standard error: on a terminal at once, and elsewhere once it has run for a
-/// while.
-void show_verdicts(planning::Runner& runner, bool is_quiet);
+/// Gives the line of progress the answer of arithmetic, each better one, and the time of each long
+/// test. After the first answer, a search keeps its results at a signal.
+void show_answers(planning::Runner& runner, const Currency& currency);
 
-/// Prints the answer of arithmetic, each better one, and the time of each long test, on the
-/// standard error.
-void show_guesses(planning::Runner& runner, const Currency& currency, bool is_quiet);
+/// So does it after its first verdict. Only a verbose search prints these.
+void show_verdicts(planning::Runner& runner, bool is_verbose);
 
 }  // namespace napkin::cli

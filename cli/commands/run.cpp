@@ -22,7 +22,6 @@
 #include "cli/warnings.h"
 #include "reports/planning/estimate_text.h"
 #include "sim/base/printable.h"
-#include "sim/base/shell_word.h"
 #include "sim/run/audit_aside.h"
 #include "sim/run/run_twice.h"
 #include "sim/run/simulation.h"
@@ -42,7 +41,6 @@ struct RunArguments {
   std::string history;  ///< file for the calls to stores; empty: none
   std::string traces = "some";
   std::string colour = "auto";
-  bool verbose = false;
   bool bill = false;
   std::string prices;  ///< a file; it implies `bill`
 };
@@ -89,14 +87,10 @@ void print_run(const FinishedRun& run, const RunArguments& arguments, const std:
     std::fputs(result_json(run.result).c_str(), stdout);
     return;
   }
-  reports::SummaryOptions options = summary_options(arguments.colour);
-  options.details = arguments.verbose;
+  reports::SummaryOptions options = summary_options(arguments.colour, arguments.how.verbose);
   options.folder = folder;
-  const ScenarioArguments& scenario = arguments.scenario;
-  options.scenario = command_line("", scenario.file, scenario.settings).substr(1) +
-                     (scenario.seed.empty() ? "" : " --seed " + scenario.seed) +
-                     (scenario.slice.empty() ? "" : " --slice " + scenario.slice);
-  const std::string summary = reports::terminal_summary(run.result, options, run.performance);
+  options.scenario = invocation_of(arguments.scenario);
+  const std::string summary = reports::terminal_summary(run.result, options);
   std::fputs(summary.c_str(), text_stream({arguments.history}));
 }
 
@@ -117,8 +111,7 @@ std::vector<Trace> take_traces(RunResult& result) {
 }
 
 void print_bill(const planning::Bill& bill, const RunArguments& arguments) {
-  const std::string text = reports::estimate_text(
-      {{"Monthly cost", bill.lines, planning::notes_of(bill)}}, summary_options(arguments.colour));
+  const std::string text = reports::bill_text(bill, summary_options(arguments.colour));
   std::fputs(("\n" + text).c_str(), text_stream({arguments.history}));
 }
 
@@ -147,6 +140,7 @@ int run_scenario(const RunArguments& arguments) {
   prepare_result_folder(folder, arguments.folder.force);
   SimulateArguments how = arguments.how;
   how.study = kStudyOfRun;
+  how.is_whole_work = true;
   how.record = !arguments.history.empty();
   how.all_traces = arguments.traces == "all";
   how.advises_jumps = !how.record && !how.all_traces;
@@ -191,8 +185,7 @@ Command run_command() {
               {.type = "WHICH", .choices = {"some", "all"}});
   command.add("--bill", &arguments->bill, "Also print the monthly bill at this load");
   add_prices_option(command, arguments->prices);
-  command.add("-v,--verbose", &arguments->verbose, "Also print the details of summary.txt");
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   add_colour_option(command, arguments->colour);
   return command;
 }

@@ -212,21 +212,23 @@ int status_of_points(const SweepLines& lines) {
 void print_points(const SweepArguments& arguments,
                   const Grid& grid,
                   const SweepLines& lines,
-                  bool is_complete) {
-  const reports::SummaryOptions options = summary_options(arguments.colour);
-  const reports::Table table = reports::sweep_table(lines.parsed(), grid.paths());
-  const reports::Json json = reports::Json::Object{{"axes", grid.paths()},
+                  bool is_complete,
+                  std::uint32_t replications,
+                  const std::filesystem::path& folder) {
+  reports::Findings answer = findings_of(lines, grid);
+  answer.label(
+      "Runs",
+      sets_replications(grid.settings(0)) ? "" : fmt::format("{} for each point", replications));
+  answer.label("Results", (folder / "sweep.html").string());
+  const reports::Json json = reports::Json::Object{{"answer", answer.json()},
+                                                   {"axes", grid.paths()},
                                                    {"complete", is_complete},
                                                    {"points", collected(lines.parsed(), row_json)},
                                                    {"version", 1}};
   fmt::print("{}",
-             arguments.json ? json.pretty() + "\n"
-                            : table.render({.width = options.width, .colour = options.colour}));
-  for (const std::string& line : {sweep_warning(lines.parsed()), sweep_skipping(lines.parsed())}) {
-    if (!line.empty() && !arguments.json) {
-      fmt::print("{}\n", wrap(printable(line), options.width));
-    }
-  }
+             arguments.json
+                 ? json.pretty() + "\n"
+                 : answer.text(summary_options(arguments.colour, arguments.how.verbose)));
 }
 
 int sweep(SweepArguments arguments) {
@@ -272,14 +274,7 @@ int sweep(SweepArguments arguments) {
   if (missing == 0) {
     journal.remove();
   }
-  print_points(arguments, grid, lines, missing == 0);
-  fmt::print(arguments.json ? stderr : stdout,
-             "\n{} points{}. Results  {}\n",
-             lines.rows.size(),
-             sets_replications(grid.settings(0))
-                 ? ""
-                 : fmt::format(", {} replications each", replications),
-             (folder / "sweep.html").string());
+  print_points(arguments, grid, lines, missing == 0, replications, folder);
   if (missing > 0) {
     fmt::print(stderr,
                "napkin: stopped by --max-wall; add --resume to run the other {} points.\n",
@@ -306,7 +301,7 @@ Command sweep_command() {
   command.add("--resume", &arguments->resume, "Continue an interrupted sweep");
   command.add("--json", &arguments->json, "Print JSON instead of a table");
   add_result_folder_options(command, arguments->folder);
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.study.later_effort,
               "Events for each point to run on past its end (20M)",

@@ -1,15 +1,14 @@
-#include <cstdio>
 #include <memory>
 
 #include "cli/command.h"
 #include "cli/commands/plan_output.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/process/progress.h"
 #include "cli/scenario_arguments.h"
 #include "cli/simulate.h"
 #include "cli/summary_options.h"
 #include "reports/planning/why_text.h"
-#include "reports/text/sparkline.h"
 
 namespace napkin::cli {
 
@@ -20,18 +19,19 @@ struct WhyArguments {
   ScenarioArguments scenario;
   SimulateArguments how;
   bool json = false;
+  std::string colour = "auto";
 };
 
 int why(const WhyArguments& arguments) {
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
-  show_guesses(runner, {}, arguments.how.quiet);
+  const SearchProgress progress(!arguments.how.quiet, arguments.how.verbose);
+  show_answers(runner, {});
   const planning::WhyReport report =
       planning::explain_causes(request_of(arguments.scenario), runner);
-  const reports::SummaryOptions options = summary_options("never");
-  const std::string text = arguments.json ? reports::why_json(report).pretty() + "\n"
-                                          : reports::why_text(report, options.width);
-  std::fputs((options.ascii && !arguments.json ? reports::drawn_in_ascii(text) : text).c_str(),
-             stdout);
+  print_plan({.json = arguments.json, .colour = arguments.colour, .verbose = arguments.how.verbose},
+             reports::findings_of(report, invocation_of(arguments.scenario), arguments.how.verbose),
+             arguments.json ? reports::why_json(report) : reports::Json::Object(),
+             {});
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
@@ -51,7 +51,8 @@ Command why_command() {
           "objectives hold, it says which small change of an input would miss one."};
   add_scenario_options(command, arguments->scenario);
   command.add("--json", &arguments->json, "Print the causes and their tests as JSON");
-  add_simulate_options(command, arguments->how);
+  add_answer_options(command, arguments->how);
+  add_colour_option(command, arguments->colour);
   return command;
 }
 

@@ -17,6 +17,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/script_error.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/measure/measure_table.h"
@@ -166,6 +167,24 @@ class BaseGate {
   int status_ = kMet;
 };
 
+/// The options that change the verdict.
+std::string repeating_command(const CompareArguments& arguments) {
+  std::string line = "napkin compare --base " + shell_word(arguments.base);
+  for (const std::string& path : joined({arguments.first, arguments.second}, arguments.more)) {
+    line += path.empty() ? "" : " " + shell_word(path);
+  }
+  for (const std::string& setting : arguments.settings) {
+    line += " " + option_for(setting);
+  }
+  for (const std::string& limit : arguments.limits) {
+    line += " --fail-if " + shell_word(limit);
+  }
+  line += arguments.seed.empty() ? "" : " --seed " + shell_word(arguments.seed);
+  line += arguments.prices.empty() ? "" : " --prices " + shell_word(arguments.prices);
+  return line +
+         (arguments.effort == kCheckEffort ? "" : fmt::format(" --effort {}", arguments.effort));
+}
+
 }  // namespace
 
 int compare_with_base(const CompareArguments& arguments) {
@@ -210,7 +229,9 @@ int compare_with_base(const CompareArguments& arguments) {
                                        fmt::join(others, ", ")));
   }
   print_gate(arguments,
-             {reports::findings_of(report), reports::json_of(report), reports::as_checked(report)},
+             {reports::findings_of(report, repeating_command(arguments)),
+              reports::json_of(report),
+              reports::as_checked(report)},
              "changes of the designs");
   return worse_of(gate.status(), status_of(report.verdict()));
 }

@@ -18,10 +18,12 @@ void check_gate_formats(const CompareArguments& arguments) {
 void print_gate(const CompareArguments& arguments,
                 const GateAnswer& answer,
                 const std::string& about) {
-  reports::SummaryOptions options = summary_options(arguments.colour);
+  reports::SummaryOptions options = summary_options(arguments.colour, arguments.how.verbose);
   options.lines_max = 0;
+  reports::Json document = answer.json;
+  document.set("answer", answer.findings.json());
   const std::string text =
-      arguments.json ? answer.json.pretty() + "\n" : answer.findings.text(options);
+      arguments.json ? document.pretty() + "\n" : answer.findings.text(options);
   std::fputs(text.c_str(), text_stream({arguments.markdown, arguments.junit}));
   std::fflush(stdout);
   write_output(arguments.markdown, answer.findings.markdown("napkin", about));

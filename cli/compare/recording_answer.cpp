@@ -170,13 +170,13 @@ bool leads_with_change(const RecordingComparison& result) {
          result.changes.front().harm > 0;
 }
 
-std::string recording_headline(const RecordingComparison& result) {
+std::string verdict_sentence(const RecordingComparison& result) {
   if (verdict_of(result) == Verdict::kInconclusive) {
-    return "CANNOT TELL: " + undecided_reason(result);
+    return undecided_reason(result);
   }
   if (verdict_of(result) == Verdict::kMet) {
     return fmt::format(
-        "PASSED: the capacity is {} to {} of the former one, and no operation is clearly slower.",
+        "The capacity is {} to {} of the former one, and no operation is clearly slower.",
         reports::whole_percent(result.capacity->lowest),
         reports::whole_percent(result.capacity->highest));
   }
@@ -191,7 +191,7 @@ std::string recording_headline(const RecordingComparison& result) {
       : slow != nullptr ? slow->root.name + " is slower."
       : peak.empty()    ? "The capacity is lower."
                         : "";
-  return "FAILED: " + reason + (reason.empty() || peak.empty() ? "" : " ") + peak;
+  return reason + (reason.empty() || peak.empty() ? "" : " ") + peak;
 }
 
 Table outlook_table(const RecordingComparison& result) {
@@ -231,7 +231,7 @@ Table outlook_table(const RecordingComparison& result) {
 
 reports::Findings recording_findings(const RecordingComparison& result) {
   reports::Findings answer;
-  answer.say(recording_headline(result));
+  answer.answer_comparison(verdict_of(result), verdict_sentence(result));
   for (std::size_t index = leads_with_change(result) ? 1 : 0;
        index < std::min(result.changes.size(), kChangesTold);
        ++index) {
@@ -240,28 +240,29 @@ reports::Findings recording_findings(const RecordingComparison& result) {
   answer.add(outlook_table(result));
   if (verdict_of(result) == Verdict::kMissed &&
       (result.common_slowdown || !result.obstacles.empty())) {
-    answer.note(undecided_reason(result));
+    answer.caveat(undecided_reason(result));
   }
   if (verdict_of(result) == Verdict::kMet) {
-    answer.note("The range covers the chance in the traces, but not the error of the models.");
+    answer.label("Basis",
+                 "the range covers the chance in the traces, but not the error of the models");
   }
   if (verdict_of(result) == Verdict::kMet && result.after.capacity < result.peak) {
-    answer.note("The peak is above the capacity. This check judges only the change.");
+    answer.caveat("The peak is above the capacity. This check judges only the change.");
   }
   if (result.capacity && !result.unknown_waits.empty()) {
-    answer.note(fmt::format("The capacities are upper bounds: the facts lack the places of {}.",
-                            fmt::join(result.unknown_waits, " and ")));
+    answer.caveat(fmt::format("The capacities are upper bounds: the facts lack the places of {}.",
+                              fmt::join(result.unknown_waits, " and ")));
   }
   for (const auto& [roots, reason] : {std::pair(&result.gone, "only the older recording has it"),
 
                                       {&result.rare, "it has too few traces"}}) {
     if (!roots->empty()) {
-      answer.note(fmt::format("Not compared, because {}: {}.", reason, root_names(*roots)));
+      answer.caveat(fmt::format("Not compared, because {}: {}.", reason, root_names(*roots)));
     }
   }
   if (!result.added.empty()) {
-    answer.note(fmt::format("New, and so only in the load of the newer version: {}.",
-                            root_names(result.added)));
+    answer.caveat(fmt::format("New, and so only in the load of the newer version: {}.",
+                              root_names(result.added)));
   }
   return answer;
 }
@@ -314,7 +315,7 @@ GateAnswer answer_of(const RecordingComparison& result,
                      const std::string& after) {
   // The first row has the verdict of the whole check, with its reason.
   std::vector<GateRow> rows =
-      joined({{"code", verdict_of(result), recording_headline(result)}}, recording_rows(result));
+      joined({{"code", verdict_of(result), verdict_sentence(result)}}, recording_rows(result));
   if (!result.capacity) {
     rows.erase(rows.begin() + 1);
   }

@@ -136,7 +136,9 @@ class JudgedInterview {
                       .question = question_,
                       .folder = result_folder_of({}, file_, {}),
                       .hints = hints});
-      fmt::print("{}\n", reports::judge_text(judged.answer, summary_options("auto")));
+      fmt::print("{}\n",
+                 reports::findings_of(judged.answer, summary_options("auto"))
+                     .text(summary_options("auto")));
       return judged.status;
     } catch (const ScenarioError& error) {
       std::fflush(stdout);

@@ -14,16 +14,16 @@ namespace napkin::cli {
 
 namespace {
 
-bool has_page() {
-  static const bool kHasPage = std::getenv("NAPKIN_NOTICES") != nullptr;
-  return kHasPage;
-}
-
 void send_notice(const reports::Json& notice) {
   fmt::print(stderr, "\x1e{}\n", notice.compact());
 }
 
 }  // namespace
+
+bool has_page() {
+  static const bool kHasPage = std::getenv("NAPKIN_NOTICES") != nullptr;
+  return kHasPage;
+}
 
 bool can_show_progress() {
   return has_page() || isatty(STDERR_FILENO) != 0;

@@ -10,6 +10,9 @@
 
 namespace napkin::cli {
 
+/// True if the page runs the program.
+[[nodiscard]] bool has_page();
+
 /// True if standard error is a terminal, or if the page reads it.
 [[nodiscard]] bool can_show_progress();
 

@@ -9,7 +9,7 @@
 
 #include "reports/files/csv.h"
 #include "reports/files/result_folder.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/sweep_table.h"
 #include "reports/skipped_text.h"
@@ -43,8 +43,6 @@ std::string csv_of(const SweepLines& lines, const Grid& grid) {
   return csv.bytes();
 }
 
-}  // namespace
-
 std::string sweep_warning(const std::vector<SweepRow>& rows) {
   const auto warns = [](const SweepRow& row) { return !row.warnings.empty(); };
   const auto first = std::ranges::find_if(rows, warns);
@@ -73,28 +71,39 @@ std::string sweep_skipping(const std::vector<SweepRow>& rows) {
                                      reports::skipped_text(times));
 }
 
-void write_sweep(const std::filesystem::path& folder,
-                 const SweepLines& lines,
-                 const Grid& grid,
-                 bool force) {
+}  // namespace
+
+reports::Findings findings_of(const SweepLines& lines, const Grid& grid) {
   reports::Findings answer;
   const std::vector<SweepRow> rows = lines.parsed();
   const auto count = [&rows](const char* verdict) {
     return std::ranges::count(rows, verdict, &SweepRow::verdict);
   };
   answer.say(count("") == std::ssize(rows)
-                 ? fmt::format("Latency over {}", fmt::join(grid.paths(), " and "))
-                 : fmt::format("{} of {} points meet the objectives, and {} miss them.",
+                 ? fmt::format("{} points show the latency over {}.",
+                               rows.size(),
+                               fmt::join(grid.paths(), " and "))
+                 : fmt::format("{} of {} points meet the objectives{}.",
                                count("met"),
                                rows.size(),
-                               count("missed")));
-  answer.say(rows.size() < grid.size()
-                 ? fmt::format("Only {} of {} points have run.", rows.size(), grid.size())
-                 : "");
-  answer.say(sweep_warning(rows));
-  answer.say(sweep_skipping(rows));
+                               count("inconclusive") == 0
+                                   ? ""
+                                   : fmt::format("; inconclusive: {}", count("inconclusive"))));
+  answer.caveat(rows.size() < grid.size()
+                    ? fmt::format("Only {} of {} points have run.", rows.size(), grid.size())
+                    : "");
+  answer.caveat(sweep_warning(rows));
+  answer.label("Basis", sweep_skipping(rows));
   answer.add(reports::sweep_charts(lines.parsed(), grid.paths()));
   answer.add(reports::sweep_table(lines.parsed(), grid.paths()));
+  return answer;
+}
+
+void write_sweep(const std::filesystem::path& folder,
+                 const SweepLines& lines,
+                 const Grid& grid,
+                 bool force) {
+  const reports::Findings answer = findings_of(lines, grid);
   const std::string page = answer.page(
       lines.scenario(), fmt::format("sweep of {}", fmt::join(grid.paths(), ", ")), false);
   reports::write_result_folder(

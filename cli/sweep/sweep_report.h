@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/sweep/sweep_lines.h"
+#include "reports/findings.h"
 
 namespace napkin::cli {
 
@@ -17,10 +18,6 @@ void write_sweep(const std::filesystem::path& folder,
                  const Grid& grid,
                  bool force);
 
-/// The first warning of the points, and how many have any; empty if none has.
-[[nodiscard]] std::string sweep_warning(const std::vector<SweepRow>& rows);
-
-/// How much the points have simulated; empty if all are exact.
-[[nodiscard]] std::string sweep_skipping(const std::vector<SweepRow>& rows);
+[[nodiscard]] reports::Findings findings_of(const SweepLines& lines, const Grid& grid);
 
 }  // namespace napkin::cli

@@ -118,12 +118,11 @@ void announce_confirmations(Trials& trials, const CapacityReport& report) {
     const CapacityAnswer& answer = report.answer;
     trials.announce(
         {.has_run = true,
-         .finding =
-             shown.lowest
-                 ? fmt::format("the objectives hold at {}, but not for certain at {}",
-                               answer.text(*shown.lowest),
-                               answer.text(*shown.highest))
-                 : "the objectives do not certainly hold even at " + answer.text(*shown.highest),
+         .finding = shown.lowest
+                        ? fmt::format("the objectives hold at {}, but not for certain at {}",
+                                      answer.text(*shown.lowest),
+                                      answer.text(*shown.highest))
+                        : "the largest load is below " + answer.text(*shown.highest),
          .runs = "runs of the whole system"});
   }
 }

@@ -40,6 +40,8 @@ void add_machine_lines(const ScenarioPlan& plan,
                           machine.type.empty() ? "machines" : machine.type,
                           sheet.price_text(machine.dollars_per_hour),
                           kHoursPerMonth));
+    bill.lines.back().things = reports::shortest(std::round(100 * count) / 100) +
+                               (machine.type.empty() ? "" : " × " + machine.type);
   }
 }
 

@@ -31,10 +31,12 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
                          fmt::format("This is the peak of the load of {}.{}",
                                      fmt::join(curves, ", "),
                                      saves ? " A quota counts the mean over its interval." : ""));
+    section.caveats.push_back(section.notes.front());
   }
   if (const double factor = highest_load_factor(plan); factor > 1) {
     section.notes.push_back(
         fmt::format("These figures leave out that a spike multiplies a load by {:g}.", factor));
+    section.caveats.push_back(section.notes.back());
   }
   return section;
 }

@@ -16,6 +16,17 @@ struct EstimateSection {
   std::vector<EstimateLine> lines;
   std::vector<std::string> notes{};
   bool is_simulated = true;  ///< a run measures its subjects, see `add_simulated`
+
+  /// A resource, and the load that fills it.
+  struct Limit {
+    std::string name;
+    double load = 0;
+    Leeway bound{};  ///< of its use
+  };
+
+  double load = 0;                     ///< requests a second, in a section on the load
+  std::vector<Limit> limits{};         ///< the first ones
+  std::vector<std::string> caveats{};  ///< the notes that could change a decision
 };
 
 /// The load of each resource under this traffic, by arithmetic.

@@ -94,12 +94,17 @@ void add_hit_ratios(const Traffic& traffic, EstimateSection& section) {
   }
 }
 
-/// "rows is full at 920/s, 2 times this load", and the resource after it.
-std::string limits_text(const Traffic& traffic, std::size_t count = 2) {
+double rate_of(const Traffic& traffic) {
   double rate = 0;
   for (const Traffic::Source& source : traffic.sources()) {
     rate += source.per_second;
   }
+  return rate;
+}
+
+/// "rows is full at 920/s, 2 times this load", and the resource after it.
+std::string limits_text(const Traffic& traffic, std::size_t count = 2) {
+  const double rate = rate_of(traffic);
   std::string text;
   for (const auto& [resource, times] : first_full(traffic, count)) {
     text += fmt::format("{}{} is full at {}, {} times this load{}.",
@@ -133,10 +138,6 @@ std::vector<std::string> timeline_notes(const Traffic& traffic) {
   add(state_after_timeline(model));
   if (const std::optional<FullInState> worst = first_full_in(traffic, states_of_faults(model))) {
     add(worst->state);
-  }
-  if (!std::ranges::all_of(timeline,
-                           [](const TimelineEntry& one) { return one.kind->traits.is_planned; })) {
-    notes.emplace_back("The table is that of the healthy system; napkin check runs the faults.");
   }
   return notes;
 }
@@ -205,9 +206,12 @@ std::string unknown_policies_text(const ScenarioPlan& plan) {
 
 EstimateSection load_section(const Traffic& traffic) {
   const ResourceForecasts loads = steady_loads(traffic);
-  EstimateSection section{
-      "Load", {}, {limits_text(traffic), unknown_policies_text(traffic.plan())}};
+  EstimateSection section{"Load", {}, {unknown_policies_text(traffic.plan())}};
   section.notes = joined(joined(section.notes, timeline_notes(traffic)), {missing_load(traffic)});
+  section.load = rate_of(traffic);
+  for (const auto& [resource, times] : first_full(traffic, 2)) {
+    section.limits.push_back({resource.name, section.load * times, resource.bound});
+  }
   for (const ResourceForecast& load : loads.known) {
     if (load.is_worth_telling()) {
       add_load_lines(traffic, load, section.lines);
@@ -219,6 +223,14 @@ EstimateSection load_section(const Traffic& traffic) {
         fmt::format("Only a run shows the load of {}, which may be full earlier.",
                     fmt::join(loads.unknown, ", ")));
   }
+  std::erase(section.notes, "");
+  section.caveats = section.notes;
+  const bool has_fault =
+      !std::ranges::all_of(traffic.plan().keys.timeline,
+                           [](const TimelineEntry& one) { return one.kind->traits.is_planned; });
+  section.notes.insert(section.notes.begin(), limits_text(traffic));
+  section.notes.emplace_back(
+      has_fault ? "The table is that of the healthy system; napkin check runs the faults." : "");
   std::erase(section.notes, "");
   return section;
 }

@@ -52,6 +52,7 @@ struct FailureTest {
   Duration outage{0};           ///< at a lower load; 0 if it is unknown
   Sustained after{};
   Notices notices{};
+  Outage measured{};
   bool is_for_good = false;  ///< no slow process is left that could change its verdict
 };
 
@@ -218,6 +219,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
                                                        &SlowProcess::is_likely_harmless);
     test.after = sustained_after(*test.failure, trial);
     test.notices = trial.result.notices;
+    test.measured = trial.outage;
     return Sustained(healthy).admits(test.after);
   });
   for (const FailureTest& test : tests) {
@@ -234,6 +236,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       passed->insert({test.name, test.is_for_good ? for_good(test.name) : test.name});
     }
     healthy.level = std::max(healthy.level, test.after.level);
+    healthy.survived.push_back({test.failure->text(), test.measured});
   }
   return healthy;
 }

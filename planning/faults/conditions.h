@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "planning/faults/trial_outage.h"
 #include "planning/judgement.h"
 #include "planning/trials.h"
 #include "sim/model/forecast.h"
@@ -21,6 +22,12 @@ struct Conditions {
   bool availability = false;  ///< the objectives of a month with its faults must hold
 };
 
+/// What users notice of a loss that a variant survives.
+struct SurvivedLoss {
+  std::string parts;  ///< "eu.zone[0]"
+  Outage outage{};
+};
+
 /// Whether a variant sustains its load, and why not.
 struct Sustained {
   Verdict verdict = Verdict::kMet;
@@ -28,7 +35,8 @@ struct Sustained {
   double level = 0;  ///< of the busiest resource in any of the runs
   /// An undecided objective passes if its value uses at most this share of its limit.
   double doubt_allowed = 0;
-  std::optional<Shortfall> doubt{};  ///< of the first test that has passed only so
+  std::optional<Shortfall> doubt{};      ///< of the first test that has passed only so
+  std::vector<SurvivedLoss> survived{};  ///< one for each test of a failure that has passed
 
   /// True if a further test passes.
   [[nodiscard]] bool admits(const Sustained& test);

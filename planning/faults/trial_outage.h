@@ -35,8 +35,10 @@ struct Outage {
   Duration drains_in{0};
   bool lacks_effort = false;  ///< the trial has ended before it could tell whether service returns
 
+  [[nodiscard]] bool has_end() const { return !is_lasting && !has_no_end; }
+
   /// True if it ends, but takes longer than a usual failover.
-  [[nodiscard]] bool is_long() const { return !is_lasting && !has_no_end && length >= 1min; }
+  [[nodiscard]] bool is_long() const { return has_end() && length >= 1min; }
 };
 
 struct OutageRules {

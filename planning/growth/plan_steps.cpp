@@ -39,6 +39,16 @@ DeadEnd dead_end_of(const Grid& grid, const std::vector<Configuration>& all, std
   return end;
 }
 
+/// Of any cores, without a failure.
+double busiest_load(const ScenarioPlan& plan) {
+  const Traffic peak = Traffic::at_peak(plan);
+  double most = 0;
+  for (const ForecastLoad& one : joined(forecast_loads(peak), forecast_logs(peak))) {
+    most = std::max(most, one.load);
+  }
+  return most;
+}
+
 class StepSearch {
  public:
   StepSearch(Trials& trials,
@@ -195,6 +205,7 @@ class StepSearch {
     step.run = last.run;
     step.run_plan = last.plan;
     step.doubt = last.outcome.doubt;
+    step.survived = last.outcome.survived;
     step.availability = last.availability;
     if (step.changes.empty()) {
       step.reason.reset();
@@ -207,8 +218,18 @@ class StepSearch {
     const ScenarioPlan plan = trials_.whole_plan(joined(load_of(month), fleet));
     Limit limit{.arithmetic = lack_of_room(plan, demand(month).data, plan_.keys.reserve),
                 .misfit = lack_of_memory(plan)};
-    if (limit.arithmetic.empty()) {
+    if (!limit.arithmetic.empty()) {
+      const StoredData data =
+          std::ranges::max(stored_data(plan, demand(month).data), {}, &StoredData::level);
+      limit.full = {data.name(), data.level()};
+      limit.is_of_data = true;
+    } else {
       limit.arithmetic = lack_of_cores(plan, examiner_.survival(), true);
+      const std::optional<ForecastLoad> busiest = examiner_.survival().busiest_forecast(plan);
+      if (!limit.arithmetic.empty() && busiest && busiest->load >= kBusyMost) {
+        limit.full = {busiest->name(), busiest->load};
+        limit.is_after_loss = plan_.keys.survive && busiest->load > 1.001 * busiest_load(plan);
+      }
     }
     return limit.arithmetic.empty() && !limit.misfit ? std::nullopt : std::optional(limit);
   }

@@ -13,6 +13,7 @@
 #include "planning/growth/plan_steps.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
 #include "sim/scenario/places.h"
 #include "sim/spec/part_owner.h"
 
@@ -47,6 +48,20 @@ std::map<std::string, double> resource_levels(const ScenarioPlan& plan, const Ru
   return levels;
 }
 
+/// Copies of a store have all its data, and take all its writes, so only shards spread those.
+ResourceOutlook::Relief relief_of(const SystemModel& model, const ResourceOutlook& resource) {
+  using Relief = ResourceOutlook::Relief;
+  const ComponentModel* const owner = model.find(resource.name.substr(0, resource.name.find(" (")));
+  if (owner == nullptr || owner->sizes.empty()) {
+    return Relief::kNone;
+  }
+  const std::string& first = owner->sizes.front().key;
+  return !owner->shards.key.empty() && (owner->is_database || first == owner->shards.key) &&
+                 !first.ends_with(".nodes")
+             ? Relief::kShards
+             : Relief::kServers;
+}
+
 /// The parts of the plan that describe its fleets.
 class PlanDetails {
  public:
@@ -73,6 +88,10 @@ class PlanDetails {
                        return stored_data(today.plan, month.data)[index].level();
                      });
       }
+    }
+    const SystemModel model(today.plan);
+    for (ResourceOutlook& resource : plan_.resources) {
+      resource.relief = relief_of(model, resource);
     }
     std::ranges::sort(plan_.resources, {}, [this](const ResourceOutlook& one) {
       return std::tuple(one.full_in.value_or(plan_.keys.months + 1), -one.level, one.name);

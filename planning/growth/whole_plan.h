@@ -28,6 +28,9 @@ struct Limit {
   Shortfall shortfall{};
   std::optional<MachineMisfit> misfit{};
   std::vector<std::string> without_price{};
+  std::optional<FullPart> full{};  ///< the resource of `arithmetic`, if that is known
+  bool is_of_data = false;
+  bool is_after_loss = false;  ///< it is that full only after a failure
 };
 
 struct StepChange {
@@ -83,6 +86,7 @@ struct PlanStep {
   std::vector<HardwareChange> hardware{};
   /// An objective whose value holds at the confirmed load, although its runs do not prove it.
   std::optional<Shortfall> doubt{};
+  std::vector<SurvivedLoss> survived{};  ///< at the confirmed load
   std::optional<Limit> reason{};  ///< why the fleet before it is not enough in the first month
   std::vector<Resharding> reshardings{};
   double extra_dollars = 0;                ///< a month, for machines and storage
@@ -108,6 +112,10 @@ struct ResourceOutlook {
   double level = 0;  ///< today
   std::optional<std::int64_t> full_in{};
   bool is_data = false;
+
+  /// What spreads its load.
+  enum class Relief : std::uint8_t { kServers, kShards, kNone };
+  Relief relief = Relief::kNone;
 };
 
 /// The busiest resource in the last month, with an uncertain input at its ends.

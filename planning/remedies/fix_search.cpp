@@ -413,6 +413,7 @@ FixReport find_fixes(Trials& trials,
     std::erase(report.advice.not_enough,
                one.changes.size() == 1 ? one.changes.front().candidate.path : "");
   }
+  report.rate = requests_of_users(trials.whole_plan(duty.usual));
   report.settled = settled_settings(trials.whole_plan(joined(
       duty.settings,
       report.advice.remedies.empty() ? Settings() : report.advice.remedies.front().settings())));

@@ -25,10 +25,11 @@ struct FixReport {
   Verdict before = Verdict::kInconclusive;  ///< of the scenario as it is
   Shortfall shortfall{};
   std::vector<std::string> load{};  ///< the overrides for the load to plan for
-  Advice advice{};                  ///< its remedies meet all conditions
-  Shortfall after_next_step{};      ///< of that advice
-  bool has_undecided = false;       ///< noise hides whether a remedy is enough
-  std::string stop_reason{};        ///< empty if the search has ended by itself
+  double rate = 0;  ///< requests a second at that load, without the reserve; 0 if it is unknown
+  Advice advice{};  ///< its remedies meet all conditions
+  Shortfall after_next_step{};  ///< of that advice
+  bool has_undecided = false;   ///< noise hides whether a remedy is enough
+  std::string stop_reason{};    ///< empty if the search has ended by itself
   SearchEffort effort{};
   PriceBook prices{};
   Conditions conditions{};

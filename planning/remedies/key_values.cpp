@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -72,15 +69,6 @@ void add_multiples(const Lever& lever, Duration run, Candidate& candidate) {
   }
 }
 
-/// The list without `word` if it has it, and else with it.
-std::string toggled(const Node& list, std::string_view word) {
-  std::vector<std::string> words = collected(list.items(), &Node::text);
-  if (std::erase(words, word) == 0) {
-    words.emplace_back(word);
-  }
-  return fmt::format("[{}]", fmt::join(words, ", "));
-}
-
 Candidate::Author author_of(const Lever& lever) {
   using Author = Candidate::Author;
   return !lever.value                       ? Author::kNobody
@@ -120,8 +108,8 @@ std::vector<Candidate> candidates_of(const Lever& lever, const LeverMove& move, 
       .weakens = move.weakens,
       .author = author_of(lever)};
   std::vector<std::string> singles;
-  if (move.way == Way::kTo && lever.value.is_list() && !move.is_declared) {
-    singles.push_back(toggled(lever.value, move.value));
+  if (move.way == Way::kTo && lever.is_list() && !move.is_declared) {
+    singles.push_back(lever.toggled(move.value));
   } else if (move.way == Way::kTo || move.way == Way::kAdd) {
     singles.emplace_back(move.value);
   } else if (!lever.value || lever.is_word) {

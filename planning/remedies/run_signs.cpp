@@ -76,8 +76,7 @@ bool RunSigns::is_in_chain(const Lever& lever, const LeverMove& move) const {
 }
 
 bool RunSigns::is_of_decision(const Lever& lever, const LeverMove& move) const {
-  const bool shortens_list = find_in(lever.value.items(), move.value, &Node::text) != nullptr;
-  return (move.is_declared || shortens_list) && find_in(decisive_, lever.key) != nullptr;
+  return (move.is_declared || lever.lists(move.value)) && find_in(decisive_, lever.key) != nullptr;
 }
 
 double RunSigns::weight_of(const Lever& lever, const LeverMove& move) const {

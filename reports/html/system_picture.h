@@ -23,7 +23,7 @@ struct SystemPicture {
     /// The busy share of each server, 0 to 1; empty if the component has none. If there are many
     /// servers, only the busiest is drawn.
     std::vector<double> loads{};
-    std::string tag{};   ///< above the box: "Busiest part"
+    std::string tag{};   ///< above the box: "Busiest in the run"
     std::string note{};  ///< below it: "full at about 920/s"
     enum class Frame { kPlain, kStrong, kBad } frame = Frame::kPlain;
   };

@@ -64,7 +64,7 @@ void mark_overload(const RunView& view, SystemPicture::Component& drawn) {
 
 void mark_busiest(const RunView& view, SystemPicture::Component& drawn) {
   drawn.frame = SystemPicture::Component::Frame::kStrong;
-  drawn.tag = "Busiest part";
+  drawn.tag = "Busiest in the run";
   const std::optional<Bottleneck>& limit = view.result->bottleneck;
   if (limit && limit->full_at && limit->component == drawn.name) {
     drawn.note = "full at about " + with_unit(two_digits(*limit->full_at), "1/s");

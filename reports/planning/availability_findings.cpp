@@ -37,7 +37,7 @@ std::string signed_count(double count) {
 }
 
 Table fault_costs_table(const AvailabilityReport& report) {
-  Table table({{"Fault", Table::Align::kLeft, 16},
+  Table table({{"fault", Table::Align::kLeft, 16},
                {"a month", Table::Align::kRight},
                {"failed requests", Table::Align::kRight},
                {"share", Table::Align::kRight},
@@ -105,7 +105,7 @@ void add_availability(const AvailabilityReport& report, Findings& findings) {
     }
   }
   if (report.has_closed_loop) {
-    findings.say("Unconfirmed: users who wait for replies send fewer requests during a fault.");
+    findings.caveat("Users who wait for replies send fewer requests during a fault.");
   }
   findings.add(fault_costs_table(report));
   findings.note(fmt::format(
@@ -118,7 +118,7 @@ void add_availability(const AvailabilityReport& report, Findings& findings) {
 }
 
 Table fault_rates_table(const AvailabilityReport& report) {
-  Table table({{"What fails", Table::Align::kLeft, 16},
+  Table table({{"what fails", Table::Align::kLeft, 16},
                {"how many", Table::Align::kRight},
                {"each after", Table::Align::kRight},
                {"for", Table::Align::kRight},
@@ -136,12 +136,20 @@ Table fault_rates_table(const AvailabilityReport& report) {
 Findings findings_of(const AvailabilityReport& report) {
   Findings answer;
   if (!report.stop_reason.empty()) {
-    answer.say(stopped_text(report.stop_reason));
+    answer_stopped(answer, report.stop_reason);
     return answer;
   }
-  answer.say(fmt::format("Over a month, {}.", availability_clause(report)));
+  const std::string headline = fmt::format("Over a month, {}.", availability_clause(report));
+  if (report.objectives.empty()) {
+    answer.say(headline);
+  } else {
+    answer.answer(report.verdict(), headline);
+  }
   add_availability(report, answer);
-  answer.add(fault_rates_table(report));
+  answer.add(fault_rates_table(report), Findings::Shown::kInDetail);
+  answer.caveat(find_in(report.kinds, true, &planning::FaultKind::is_default) == nullptr
+                    ? ""
+                    : "Some rates of faults are assumed; planning.faults states your own.");
   answer.note(effort_text(report.effort) + ".");
   return answer;
 }

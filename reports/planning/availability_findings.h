@@ -4,7 +4,7 @@
 
 #include "planning/faults/availability.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 

@@ -9,12 +9,11 @@
 #include <fmt/ranges.h>
 
 #include "reports/planning/capacity_limits.h"
-#include "reports/planning/check_command.h"
+#include "reports/planning/plain_words.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/base/shell_word.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::reports {
@@ -28,35 +27,38 @@ std::string rounded_text(const CapacityAnswer& answer, double load) {
   return answer.parameter.text(answer.parameter.round(load));
 }
 
-/// The first line if no load is confirmed.
-std::string headline_without_load(const CapacityReport& report) {
+/// The headline if no load is confirmed.
+std::string without_load_text(const CapacityReport& report) {
   const CapacityAnswer& answer = report.answer;
   const Capacity& capacity = answer.capacity;
-  if (!report.stop_reason.empty()) {
-    return stopped_text(report.stop_reason, report.best_so_far);
-  }
   if (report.recovery) {
     return fmt::format("No load recovers from a burst, not even {}.",
                        answer.text(*report.recovery->too_high));
   }
+  const std::string lacks =
+      report.verdict() == Verdict::kMissed
+          ? fmt::format("The design does not carry {}, and its limit is open:",
+                        rounded_text(answer, report.wanted))
+          : "The largest load is open:";
   if (const planning::Confirmation* const last = report.confirmation()) {
-    return fmt::format(
-        "Cannot tell: short runs suggest {}, but no full run confirms that, not even at {}.",
-        answer.text(*capacity.lowest),
-        answer.text(last->load));
+    return fmt::format("{} short runs suggest {}, but no full run confirms that, not even at {}.",
+                       lacks,
+                       answer.text(*capacity.lowest),
+                       answer.text(last->load));
   }
   if (capacity.lowest) {
-    return fmt::format("Unconfirmed: short runs suggest {}, but a full run would take too long.",
+    return fmt::format("{} short runs suggest {}, but a full run would take too long.",
+                       lacks,
                        answer.text(*capacity.lowest));
   }
   if (const auto& unmet = answer.trials.begin()->second.shortfall.unmet; unmet && unmet->invalid) {
-    return fmt::format(
-        "Cannot tell, because the runs do not test {}: {}.", unmet->text, unmet->reason);
+    return fmt::format("{} the runs do not test {}: {}.", lacks, unmet->text, unmet->reason);
   }
   if (capacity.load) {
     return fmt::format(
-        "Cannot tell: about {}, but noise hides whether any load meets the objectives. Try a "
-        "longer run.duration, or more --effort.",
+        "{} it is about {}, but noise hides whether any load meets the objectives. Try a longer "
+        "--duration, or more --effort.",
+        lacks,
         answer.text(*capacity.load));
   }
   const bool is_certain = capacity.highest == answer.trials.begin()->first;
@@ -65,43 +67,52 @@ std::string headline_without_load(const CapacityReport& report) {
                      rounded_text(answer, answer.trials.begin()->first));
 }
 
-std::string capacity_headline(const CapacityReport& report) {
-  const auto text = [&report](double load) { return rounded_text(report.answer, load); };
-  const std::optional<double> load = report.load();
-  if (!load) {
-    return headline_without_load(report);
-  }
-  const std::optional<double> highest = report.too_high();
-  const std::string handles =
-      highest ? fmt::format("Handles {} (but not {})", text(*load), text(*highest))
-              : fmt::format("Handles {} and more", text(*load));
+/// ", 1.9 times its load." A reserve is in neither figure.
+std::string beside_wanted_text(const CapacityReport& report, double shown) {
+  const double wanted = report.wanted / (1 + report.conditions.reserve);
+  const std::string own = rounded_text(report.answer, wanted);
   if (const std::optional<double> least = report.least_load()) {
     return report.verdict() == Verdict::kMissed
                ? fmt::format(
-                     "{}, but not the {} of the scenario. The system needs more load: {} is "
-                     "enough.",
-                     handles,
-                     text(report.wanted),
-                     text(*least))
-               : fmt::format("{}; at the {} of the scenario, noise hides the verdict.",
-                             handles,
-                             text(report.wanted));
+                     ", but not the lower {} that it has. It needs more load: {} is enough.",
+                     own,
+                     rounded_text(report.answer, *least))
+               : fmt::format("; at its own {}, noise hides the verdict.", own);
   }
-  if (!highest) {
-    return fmt::format("{}; the scenario has {}.{}",
-                       handles,
-                       text(report.wanted),
-                       report.answer.capacity.highest ? "" : " The load is not what limits it.");
+  if (*report.load() < report.wanted) {
+    return report.verdict() == Verdict::kMissed
+               ? fmt::format(", less than the {} that it needs.", own)
+               : fmt::format("; the {} that it needs is too close to tell.", own);
   }
-  const double spare = *load / report.wanted - 1;
-  if (spare < 0 && report.wanted < *highest) {
-    return fmt::format("{}; the scenario has {}: too close to tell.", handles, text(report.wanted));
+  if (report.verdict() != Verdict::kMet) {
+    return fmt::format(", but its uncertain inputs leave open whether it carries its {}.", own);
   }
-  return fmt::format("{}; the scenario has {}: {:.0f}% {}.",
-                     handles,
-                     text(report.wanted),
-                     100 * (spare < 0 ? report.wanted / *load - 1 : spare),
-                     spare < 0 ? "too much" : "to spare");
+  if (report.answer.parameter.unit() == "ratio" && std::abs(wanted - 1) < 1e-9) {
+    return " of its written load.";
+  }
+  constexpr double kWorthAFactor = 1.1;
+  const double times = shown / wanted;
+  return times < kWorthAFactor
+             ? fmt::format(", just enough for its {}.", own)
+             : fmt::format(", {} times its {}.", with_prefix(two_digits(times)), own);
+}
+
+void answer_capacity(const CapacityReport& report, const std::string& name, Findings& answer) {
+  if (!report.load()) {
+    answer.answer(report.verdict(), without_load_text(report));
+    return;
+  }
+  const double shown = load_with_reserve(report).value();
+  const std::string limit = report.too_high() ? bottleneck_words(report) : "";
+  answer.say(fmt::format("The design carries {}{}{}{}{}",
+                         report.too_high() ? "" : "at least ",
+                         (name == "load" ? "" : name + "=") + report.answer.text(shown),
+                         conditions_text(report.conditions),
+                         beside_wanted_text(report, shown),
+                         !limit.empty() ? " The bottleneck is " + limit + "."
+                         : report.too_high() || report.answer.capacity.highest
+                             ? ""
+                             : " The load is not what limits it."));
 }
 
 /// Both figures of a system with retries or a queue.
@@ -130,7 +141,7 @@ std::string advised_load_text(const CapacityReport& report) {
   const std::string state = load ? report.limits.front().state : "";
   return load ? fmt::format("Plan for at most {}, which keeps {} at {} busy{}.",
                             report.answer.parameter.text(*load),
-                            report.limits.front().name(),
+                            resource_words(report.limits.front().name()),
                             whole_percent(kAdvisedUse),
                             state.empty() ? "" : " " + state)
               : "";
@@ -202,10 +213,45 @@ void add_curve(const CapacityReport& report, Findings& answer) {
   answer.add(latency_table(points, found.parameter), Findings::Shown::kInDocuments);
 }
 
-/// The command that shows the whole system at the largest load that certainly meets the objectives.
-std::string check_text(const CapacityReport& report, const LoadRequest& scenario) {
-  const std::vector<std::string> load = report.answer.parameter.settings(*report.load());
-  return check_command(scenario.file, joined(joined(scenario.settings, load), report.settled));
+/// The lowest load that misses, and what it misses. Null if no load was too high.
+std::pair<double, const planning::Shortfall*> first_break(const CapacityReport& report) {
+  const auto* const missed = report.answer.first_missed();
+  const planning::Confirmation* whole = nullptr;
+  for (const planning::Confirmation& one : report.confirmations) {
+    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
+      whole = &one;
+    }
+  }
+  // The whole system may carry a load that the search has missed, or miss a lower one.
+  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
+                          (whole != nullptr && whole->load < missed->first);
+  if (!is_refuted) {
+    return {missed->first, &missed->second.shortfall};
+  }
+  return {whole == nullptr ? 0 : whole->load, whole == nullptr ? nullptr : &whole->shortfall};
+}
+
+std::string first_break_text(const CapacityReport& report) {
+  const auto [load, shortfall] = first_break(report);
+  if (shortfall == nullptr) {
+    return "";
+  }
+  const std::string harm = shortfall->broken && shortfall->failure.empty()
+                               ? miss_clause(*shortfall->broken)
+                               : harm_clause(*shortfall);
+  return harm.empty() ? "" : fmt::format("At {}, {}.", report.answer.text(load), harm);
+}
+
+/// The command that tests the largest load. `name` is that of its parameter.
+std::string check_command(const CapacityReport& report, Invocation asked, const std::string& name) {
+  const LoadParameter& parameter = report.answer.parameter;
+  const double load = *report.load();
+  if (name == "load" && parameter.unit() == "1/s") {
+    std::erase_if(asked.settings, [](const std::string& one) { return one.starts_with("load="); });
+  }
+  const std::vector<std::string> settings =
+      name == "load" ? std::vector{"load=" + parameter.text(load)} : parameter.settings(load);
+  return command_to_test(report.conditions, asked, settings, report.settled);
 }
 
 }  // namespace
@@ -229,21 +275,12 @@ std::optional<double> advised_load(const CapacityReport& report) {
 }
 
 std::string breaks_first_text(const CapacityReport& report) {
-  const auto* const missed = report.answer.first_missed();
-  const planning::Confirmation* whole = nullptr;
-  for (const planning::Confirmation& one : report.confirmations) {
-    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
-      whole = &one;
-    }
-  }
-  // The whole system may carry a load that the search has missed, or miss a lower one.
-  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
-                          (whole != nullptr && whole->load < missed->first);
-  if (is_refuted && whole == nullptr) {
+  const auto [lowest, found] = first_break(report);
+  if (found == nullptr) {
     return "";
   }
-  const std::string load = report.answer.text(is_refuted ? whole->load : missed->first);
-  const planning::Shortfall& shortfall = is_refuted ? whole->shortfall : missed->second.shortfall;
+  const std::string load = report.answer.text(lowest);
+  const planning::Shortfall& shortfall = *found;
   if (!shortfall.failure.empty()) {
     return fmt::format("At {}, {}", load, trouble_text(shortfall));
   }
@@ -274,57 +311,58 @@ std::string breaks_first_text(const CapacityReport& report) {
                         : "";
 }
 
-Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) {
+Findings findings_of(const CapacityReport& report,
+                     const Invocation& asked,
+                     const std::string& name) {
   const CapacityAnswer& found = report.answer;
-  const std::string missed = breaks_first_text(report);
   Findings answer;
-  answer.say(advised_load_text(report));
-  if (const std::string conditions = conditions_text(report.conditions);
-      !conditions.empty() && report.load()) {
-    answer.say(
-        fmt::format("The largest load{} is {}.{}",
-                    conditions,
-                    found.text(load_with_reserve(report).value_or(0)),
-                    report.conditions.reserve > 0 ? " The next figures include the reserve." : ""));
-  }
-  if (advised_load(report)) {
-    answer.claim(capacity_headline(report));
-  } else {
-    answer.say(capacity_headline(report));
-  }
   if (!report.stop_reason.empty()) {
-    answer.say(progress_text(found));
+    answer_stopped(answer, report.stop_reason, report.best_so_far);
+    answer.note(progress_text(found));
     add_curve(report, answer);
     answer.note(effort_text(report.effort) + ".");
     return answer;
   }
+  answer_capacity(report, name, answer);
+  answer.say(advised_load_text(report));
   answer.say(peak_rate_text(report));
-  answer.say(recovery_text(report));
-  answer.say(report.recovery ? why_not_text(report.recovery->shortfall) : "");
-  answer.say(report.uncertain ? range_text(*report.uncertain, load_text(found)) : "");
-  answer.say(missed.empty() ? "" : missed + ".");
+  if (report.recovery && report.recovery->too_high) {
+    answer.say(recovery_text(report));
+    answer.say(why_not_text(report.recovery->shortfall));
+    answer.note(first_break_text(report));
+  } else {
+    answer.say(first_break_text(report));
+    answer.note(recovery_text(report));
+  }
   if (const auto* const first = found.first_missed(); first != nullptr && !found.capacity.load) {
     answer.say(why_not_text(first->second.shortfall));
   }
-  answer.say(next_limits_text(report));
-  answer.say(empty_caches_text(report));
-  answer.add(limits_table(report));
+  answer.add(limits_table(report, false), Findings::Shown::kInBrief);
+  answer.add(limits_table(report, true), Findings::Shown::kInDetail);
   add_curve(report, answer);
+  if (report.uncertain) {
+    answer.caveat(range_text(*report.uncertain, load_text(found)));
+    answer.add(effects_table(*report.uncertain, "capacity then", load_text(found)),
+               Findings::Shown::kInDetail);
+  }
+  answer.caveat(report.has_own_objectives
+                    ? ""
+                    : "The scenario has no objectives: less than 1% of the requests may fail.");
+  add_empty_caches(report, advised_load(report), answer);
+  if (report.conditions.reserve > 0 && report.load()) {
+    answer.label(
+        "Basis",
+        fmt::format("runs at {}, which is this load with its reserve", found.text(*report.load())));
+  }
   if (!report.conditions.survive.empty()) {
     answer.note(std::string(kBusiestDie) + " The tables are those of runs without a failure.");
-  }
-  if (report.uncertain) {
-    answer.add(effects_table(*report.uncertain, "capacity then", load_text(found)));
-  }
-  if (!report.has_own_objectives) {
-    answer.note("The scenario has no objectives: less than 1% of the requests may fail.");
   }
   answer.note(advised_load(report) ? kWhyAdvisedUse : "");
   answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(settled_text(report.settled));
   answer.note(search_text(report));
   answer.note(effort_text(report.effort) + ".");
-  answer.add_command(report.load() ? check_text(report, scenario) : "");
+  answer.next(report.load() ? check_command(report, asked, name) : "");
   return answer;
 }
 

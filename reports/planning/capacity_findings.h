@@ -5,7 +5,7 @@
 
 #include "planning/capacity/capacity.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 
@@ -18,9 +18,10 @@ namespace napkin::reports {
 /// "p99(view) < 40ms breaks first: 52ms at 1.3k/s". Empty if no load was too high.
 [[nodiscard]] std::string breaks_first_text(const planning::CapacityReport& report);
 
-/// `scenario` is that of the search, for a command that checks the answer.
+/// `name` is that of the parameter, as the user has typed it.
 [[nodiscard]] Findings findings_of(const planning::CapacityReport& report,
-                                   const LoadRequest& scenario);
+                                   const Invocation& asked,
+                                   const std::string& name);
 
 [[nodiscard]] Json json_of(const planning::CapacityReport& report);
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/planning/plain_words.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -33,19 +34,21 @@ std::string arithmetic_text(const PartLimit::Arithmetic& forecast) {
 
 }  // namespace
 
-Table limits_table(const CapacityReport& report) {
+Table limits_table(const CapacityReport& report, bool has_formulas) {
   const CapacityAnswer& answer = report.answer;
   constexpr std::size_t kRowsMax = 4;
   constexpr double kWorthARow = 0.05;
   const std::optional<double> chosen = report.load();
-  Table table(
-      {{chosen ? "At " + printable(answer.parameter.text(answer.parameter.round(*chosen))) : "Part",
-        Table::Align::kLeft,
-        10},
-       {"busy", Table::Align::kRight},
-       {"full at (runs)", Table::Align::kRight},
-       {"(formula)", Table::Align::kRight},
-       {"", Table::Align::kLeft, 20, true}});
+  std::vector<Table::Column> columns{
+      {"part", Table::Align::kLeft, 10},
+      {chosen ? "busy at " + printable(answer.parameter.text(answer.parameter.round(*chosen)))
+              : "busy",
+       Table::Align::kRight},
+      {"full at", Table::Align::kRight},
+      {"by arithmetic", Table::Align::kRight},
+      {"", Table::Align::kLeft, 12}};
+  columns.resize(has_formulas ? columns.size() : 3);
+  Table table(columns);
   std::size_t rows = 0;
   for (const PartLimit& limit : report.limits) {
     if (limit.busy < kWorthARow || ++rows > kRowsMax) {
@@ -55,18 +58,21 @@ Table limits_table(const CapacityReport& report) {
     const auto text = [&](double value) {
       return printable(answer.parameter.text(answer.parameter.round(value)));
     };
-    table.add_row({{printable(limit.name() + (limit.state.empty() ? "" : " " + limit.state))},
-                   {whole_percent(limit.busy)},
-                   {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
-                   {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},
-                   {limit.arithmetic ? arithmetic_text(*limit.arithmetic) : ""}});
+    std::vector<Table::Cell> cells{
+        {printable(resource_words(limit.name()) + (limit.state.empty() ? "" : " " + limit.state))},
+        {whole_percent(limit.busy)},
+        {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
+        {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},
+        {limit.arithmetic ? arithmetic_text(*limit.arithmetic) : ""}};
+    cells.resize(columns.size());
+    table.add_row(std::move(cells));
   }
   return table;
 }
 
 /// A component can be overloaded although its servers are not busy: a queue whose consumers take
 /// one message after the other.
-std::string next_limits_text(const CapacityReport& report) {
+std::string bottleneck_words(const CapacityReport& report) {
   const CapacityAnswer& answer = report.answer;
   const std::vector<PartLimit>& limits = report.limits;
   const auto* const missed = answer.first_missed();
@@ -90,35 +96,29 @@ std::string next_limits_text(const CapacityReport& report) {
       bottleneck = PartLimit{limit->component, limit->resource}.name();
     }
   }
-  const auto next = std::ranges::find_if(limits, [&bottleneck](const PartLimit& limit) {
-    return limit.name() != bottleneck && limit.component != bottleneck;
-  });
-  if (next == limits.end() || next->is_shielded) {
-    return bottleneck.empty() ? "" : fmt::format("The bottleneck is {}.", bottleneck);
-  }
-  return fmt::format("The bottleneck is {}; the next limit is {}, at about {}.",
-                     bottleneck,
-                     next->name(),
-                     answer.parameter.text(answer.parameter.round(next->full_at)));
+  return resource_words(bottleneck);
 }
 
-std::string empty_caches_text(const CapacityReport& report) {
-  constexpr std::size_t kNamedMax = 3;
-  std::vector<std::string> sentences = collected(report.empty_caches, [&](const auto& one) {
-    return one.load >= report.load()
-               ? fmt::format("With {} empty, no part is full at this load.", one.cache)
-               : fmt::format(
-                     fmt::runtime(
-                         one.is_allowance
-                             ? "While {} is empty, a load above {} uses {} up faster than it is "
-                               "renewed."
-                             : "While {} is empty, the system carries only {}, which fills {}."),
-                     one.cache,
-                     report.answer.text(report.answer.parameter.round(two_digits(one.load))),
-                     one.resource);
-  });
-  sentences.resize(std::min(sentences.size(), kNamedMax));
-  return fmt::format("{}", fmt::join(sentences, " "));
+void add_empty_caches(const CapacityReport& report,
+                      std::optional<double> advised,
+                      Findings& answer) {
+  for (const auto& one : report.empty_caches) {
+    if (one.load >= report.load()) {
+      answer.note(fmt::format("With {} empty, no part is full at this load.", one.cache));
+      continue;
+    }
+    const std::string load =
+        report.answer.text(report.answer.parameter.round(two_digits(one.load)));
+    answer.caveat(
+        (one.is_allowance
+             ? fmt::format(
+                   "While {} is empty, a load above {} uses {} up faster than it is renewed.",
+                   one.cache,
+                   load,
+                   one.resource)
+             : fmt::format("While {} is empty, {} is full at {}.", one.cache, one.resource, load)) +
+        (advised > one.load ? " If that must be survived, plan for less than that instead." : ""));
+  }
 }
 
 }  // namespace napkin::reports

@@ -4,18 +4,19 @@
 #include <string>
 
 #include "planning/capacity/capacity.h"
-#include "reports/text/table.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 
 /// The bottleneck and the parts that limit the system after it.
-[[nodiscard]] Table limits_table(const planning::CapacityReport& report);
+[[nodiscard]] Table limits_table(const planning::CapacityReport& report, bool has_formulas);
 
-/// "The bottleneck is rows; the next limit is web, at about 2490/s." Empty if no resource explains
-/// the miss.
-[[nodiscard]] std::string next_limits_text(const planning::CapacityReport& report);
+/// "web", "the disk of db". Empty if no resource explains the miss.
+[[nodiscard]] std::string bottleneck_words(const planning::CapacityReport& report);
 
 /// The load that the system carries while one of its caches is empty.
-[[nodiscard]] std::string empty_caches_text(const planning::CapacityReport& report);
+void add_empty_caches(const planning::CapacityReport& report,
+                      std::optional<double> advised,
+                      Findings& answer);
 
 }  // namespace napkin::reports

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/planning/plain_words.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
 #include "reports/planning/sweep_table.h"
@@ -47,7 +48,7 @@ std::string last_trouble(const CostReport& search) {
   std::string trouble;
   for (const Configuration& one : search.configurations) {
     if (one.state == State::kMissed || one.state == State::kFull) {
-      trouble = one.state == State::kFull ? one.overload : trouble_text(one.shortfall);
+      trouble = one.state == State::kFull ? one.overload : harm_clause(one.shortfall);
     } else if (one.state == State::kMisfit) {
       trouble = misfit_text(*one.misfit);
     }
@@ -55,33 +56,33 @@ std::string last_trouble(const CostReport& search) {
   return trouble;
 }
 
-std::string headline(const CostReport& search) {
+void answer_cost(const CostReport& search, Findings& answer) {
   const Grid& grid = search.grid;
   const std::vector<const Configuration*> found = search.found();
   const Configuration* const cheapest = cheapest_of(found);
   if (!search.stop_reason.empty()) {
-    return stopped_text(search.stop_reason, search.best_so_far, search.currency);
+    answer_stopped(answer, search.stop_reason, search.best_so_far, search.currency);
+  } else if (const Configuration* const unpriced = search.unranked()) {
+    answer.answer(search.verdict(),
+                  fmt::format("With {}, there is no price for {}.",
+                              values_text(grid, *unpriced),
+                              fmt::join(unpriced->without_price, ", ")));
+    answer.say("Place it on an entry of machines that has a price.");
+  } else if (cheapest != nullptr) {
+    answer.say(
+        fmt::format("The cheapest configuration that meets the objectives{} costs {} a month: {}.",
+                    conditions_text(search.conditions),
+                    money(cheapest->bill.dollars, search.currency),
+                    values_text(grid, *cheapest)));
+  } else if (found.empty()) {
+    answer.answer(search.verdict(),
+                  fmt::format("No configuration meets the objectives{}.",
+                              conditions_text(search.conditions)));
+    answer.say(fmt::format("The trouble with the most expensive one: {}.", last_trouble(search)));
+  } else {
+    answer.answer(search.verdict(), "No configuration certainly meets the objectives.");
+    answer.say("Noise hides whether these do. A longer --duration may decide.");
   }
-  if (const Configuration* const unpriced = search.unranked()) {
-    return fmt::format(
-        "Cannot tell: with {}, there is no price for {}. Place it on an entry of machines that has "
-        "a price.",
-        values_text(grid, *unpriced),
-        fmt::join(unpriced->without_price, ", "));
-  }
-  if (cheapest == nullptr) {
-    return found.empty() ? fmt::format(
-                               "No configuration meets the objectives{}. With the most expensive "
-                               "one, the trouble is: {}.",
-                               conditions_text(search.conditions),
-                               last_trouble(search))
-                         : "No configuration certainly meets the objectives; noise hides whether "
-                           "these do. Try a longer run, with --set run.duration=...";
-  }
-  return fmt::format("The cheapest configuration that meets the objectives{} costs {} a month: {}.",
-                     conditions_text(search.conditions),
-                     money(cheapest->bill.dollars, search.currency),
-                     values_text(grid, *cheapest));
 }
 
 /// Why cheaper configurations are not the answer, if a run alone does not show it.
@@ -95,7 +96,7 @@ std::string cheaper_text(const CostReport& search) {
     if (one.state == State::kUnsure && one.cost < cheapest->cost) {
       text = fmt::format("{} is cheaper, but inconclusive: {}.",
                          values_text(search.grid, one),
-                         trouble_text(one.shortfall));
+                         harm_clause(one.shortfall));
     } else if (one.state == State::kMissed && (one.shortfall.burst || one.shortfall.availability)) {
       text = fmt::format("With {}, {}. {}",
                          values_text(search.grid, one),
@@ -220,7 +221,7 @@ Json::Object configuration_json(const CostReport& report,
 
 }  // namespace
 
-Findings findings_of(const CostReport& report) {
+Findings findings_of(const CostReport& report, const Invocation& asked) {
   std::vector<SweepRow> rows;
   for (const Configuration* const one : report.found()) {
     rows.push_back(one->row);
@@ -235,7 +236,7 @@ Findings findings_of(const CostReport& report) {
                                             ? cheapest_of(report.found())
                                             : nullptr;
   Findings answer;
-  answer.say(headline(report));
+  answer_cost(report, answer);
   const auto last = std::ranges::find(report.configurations.rbegin(),
                                       report.configurations.rend(),
                                       State::kMissed,
@@ -244,19 +245,21 @@ Findings findings_of(const CostReport& report) {
     answer.say(why_not_text(last->shortfall));
   }
   answer.say(cheapest == nullptr ? "" : whole_bill_text(report, *cheapest));
-  answer.say(cheaper_text(report));
-  answer.say(tie_text(report.found()));
-  answer.say(report.uncertain ? range_text(*report.uncertain, cost_text) : "");
+  answer.caveat(cheaper_text(report));
+  answer.note(tie_text(report.found()));
+  answer.caveat(report.uncertain ? range_text(*report.uncertain, cost_text) : "");
   answer.add(cost_charts(report));
   answer.add(sweep_table(rows, headings));
   if (report.uncertain) {
-    answer.add(effects_table(*report.uncertain, "then costs", cost_text));
+    answer.add(effects_table(*report.uncertain, "then costs", cost_text),
+               Findings::Shown::kInDetail);
   }
   if (cheapest != nullptr) {
-    answer.add(bill_table(cheapest->bill, "Its bill"));
+    answer.add(bill_table(cheapest->bill, "Its bill"), Findings::Shown::kInDetail);
     for (const std::string& note : planning::notes_of(cheapest->bill)) {
       answer.note(note);
     }
+    answer.next(command_to_test(report.conditions, asked, report.grid.settings(cheapest->point)));
   }
   answer.note(report.conditions.survive.empty() ? "" : kBusiestDie);
   answer.note(report.moves_peaks ? kMovedPeaks : "");

@@ -6,94 +6,139 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "reports/planning/check_command.h"
+#include "reports/planning/plain_words.h"
 #include "reports/planning/remedy_text.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
-#include "sim/base/printable.h"
+#include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
-#include "sim/base/shell_word.h"
+#include "sim/base/units.h"
 
 namespace napkin::reports {
 
 namespace {
 
-template <class Fix>
-std::string extra_cost_text(const Fix& fix, const Currency& currency) {
-  if (!fix.extra_cost) {
-    return "price unknown";
-  }
-  const std::string amount = money(std::abs(*fix.extra_cost), currency);
-  return amount == money(0, currency) ? amount : (*fix.extra_cost < 0 ? "-" : "+") + amount;
+using planning::FixReport;
+using planning::Remedy;
+
+/// ", for $60 more a month"
+std::string price_clause(std::optional<double> dollars, const Currency& currency) {
+  const std::string price = price_text(dollars, currency);
+  return !dollars ? ", at an unknown price"
+         : price == "free"
+             ? ", at no cost"
+             : fmt::format(", for {} {} a month", price.substr(1), *dollars < 0 ? "less" : "more");
 }
 
-std::string fix_headline(const planning::FixReport& report) {
-  if (!report.stop_reason.empty() && !report.advice.remedies.empty()) {
-    return fmt::format("The best fix so far is {}; the search was {}.",
-                       fmt::join(report.advice.remedies.front().settings(), " and "),
-                       report.stop_reason);
+/// "Growing web from 2 to 3 servers", "Setting web.timeout=2s", "A change of 3 settings".
+std::string deed_of(const Remedy& fix) {
+  const std::vector<std::string> settings = fix.settings();
+  if (settings.size() > 1) {
+    return fmt::format("A change of {} settings", settings.size());
   }
-  if (!report.stop_reason.empty()) {
-    return stopped_text(report.stop_reason, report.best_so_far, report.prices.currency());
+  const auto& [candidate, value] = fix.changes.front();
+  const std::size_t dot = candidate.key.find('.');
+  const std::string word = candidate.key.substr(dot + 1);
+  const bool grows = parse_number<double>(value) > parse_number<double>(candidate.present);
+  return dot != std::string::npos && is_among(word, "replicas cores shards partitions") && grows &&
+                 !candidate.present.empty()
+             ? fmt::format("Growing {} from {} to {} {}",
+                           candidate.key.substr(0, dot),
+                           candidate.present,
+                           value,
+                           word == "replicas" ? "servers" : word)
+             : "Setting " + settings.front();
+}
+
+void answer_fix(const FixReport& report, Findings& answer) {
+  const std::string conditions = conditions_text(report.conditions);
+  if (!report.advice.remedies.empty()) {
+    const Remedy& first = report.advice.remedies.front();
+    answer.say(fmt::format("{} meets the objectives{}{}.",
+                           deed_of(first),
+                           conditions,
+                           price_clause(first.extra_cost, report.prices.currency())));
+    answer.qualify(
+        report.stop_reason.empty() ? "" : "the search for a better fix was " + report.stop_reason);
+  } else if (!report.stop_reason.empty()) {
+    answer_stopped(answer, report.stop_reason, report.best_so_far, report.prices.currency());
+  } else if (report.before == Verdict::kMet) {
+    answer.answer(Verdict::kMet,
+                  "Nothing to fix: the system sustains " +
+                      (report.rate > 0 ? with_unit(report.rate, "1/s") : "its load") +
+                      conditions_text({report.conditions.survive, report.conditions.reserve}) +
+                      ".");
+  } else if (report.verdict() == Verdict::kMissed) {
+    answer.answer(Verdict::kMissed, "No remedy that napkin knows meets the objectives.");
+  } else {
+    answer.answer(Verdict::kInconclusive, "No remedy certainly meets the objectives.");
+    answer.caveat("A longer --duration, or more --effort, may decide.");
   }
-  if (report.before == Verdict::kMet) {
-    return "Nothing to fix: the system sustains the load" +
-           conditions_text({report.conditions.survive, report.conditions.reserve}) + ".";
-  }
-  if (report.advice.remedies.empty()) {
-    return report.verdict() == Verdict::kMissed
-               ? "No remedy that napkin knows meets the objectives."
-               : "Cannot tell: no remedy certainly meets the objectives. Try a longer "
-                 "run.duration, or more --effort.";
-  }
-  const planning::Remedy& first = report.advice.remedies.front();
-  const auto is_cheaper = [&first](const planning::Remedy& other) {
-    return other.extra_cost && (!first.extra_cost || other.extra_cost < first.extra_cost);
-  };
-  return fmt::format("The cheapest fix{} is {}: {}{}.",
-                     std::ranges::any_of(report.advice.remedies, is_cheaper)
-                         ? " that gives nothing up"
-                     : report.is_exhaustive ? ""
-                                            : " that napkin found",
-                     fmt::join(first.settings(), " and "),
-                     extra_cost_text(first, report.prices.currency()),
-                     first.extra_cost ? " a month" : "");
 }
 
 /// How busy the best fix leaves the system, and the one with the advised room.
-std::string room_text(const planning::FixReport& report) {
+void add_room(const FixReport& report, Findings& answer) {
   if (!report.busiest || report.busiest->name.empty()) {
-    return "";
+    return;
   }
-  std::string text = fmt::format("With it, the busiest part is {}, at {}{}.",
-                                 report.busiest->name,
-                                 whole_percent(report.busiest->busy),
-                                 report.conditions.survive.empty() ? "" : " after the worst loss");
+  const std::string text =
+      fmt::format("With the first fix, {} is up to {} busy{}.",
+                  report.busiest->name,
+                  whole_percent(report.busiest->busy),
+                  report.conditions.survive.empty() ? "" : " after the worst loss");
   if (const std::optional<planning::RoomyFix>& roomy = report.roomy) {
-    text += fmt::format(" To stay within the advised {}, take {}: {}{}, at {} busy{}.",
-                        whole_percent(kAdvisedUse),
-                        fmt::join(roomy->settings, " and "),
-                        extra_cost_text(*roomy, report.prices.currency()),
-                        roomy->extra_cost ? " a month" : "",
-                        whole_percent(roomy->busiest.busy),
-                        roomy->is_confirmed ? "" : " (by arithmetic, without a run)");
+    answer.caveat(fmt::format("{} To stay within the advised {}, take {}{}: {} busy{}.",
+                              text,
+                              whole_percent(kAdvisedUse),
+                              listed(roomy->settings),
+                              price_clause(roomy->extra_cost, report.prices.currency()),
+                              whole_percent(roomy->busiest.busy),
+                              roomy->is_confirmed ? "" : " (by arithmetic, without a run)"));
+  } else if (report.busiest->busy > kAdvisedUse) {
+    answer.caveat(text);
+  } else {
+    answer.note(text);
   }
-  return text;
 }
 
-std::string next_step_text(const planning::FixReport& report) {
-  const std::optional<planning::Remedy>& step = report.advice.next_step;
-  if (!step || !report.advice.remedies.empty()) {
-    return "";
+void add_present_state(const FixReport& report, Findings& answer) {
+  const planning::Shortfall& shortfall = report.shortfall;
+  if (const std::string harm = harm_clause(shortfall); !harm.empty()) {
+    answer.say(fmt::format("As written, {}{}.",
+                           harm,
+                           report.before == Verdict::kMissed ? "" : ", which is inconclusive"));
   }
-  const std::string cause = why_not_text(report.after_next_step, false);
-  return fmt::format("Next step: {} ({}{}) removes that cause. Still missed with it: {}.{}{}",
-                     fmt::join(step->settings(), " and "),
-                     extra_cost_text(*step, report.prices.currency()),
-                     step->extra_cost ? " a month" : "",
-                     trouble_text(report.after_next_step),
-                     cause.empty() ? "" : " ",
-                     cause);
+  if (report.before == Verdict::kMissed) {
+    answer.say(
+        why_not_text(shortfall, false),
+        shortfall.calculated.empty() ? Findings::Shown::kEverywhere : Findings::Shown::kInDetail);
+  }
+  for (const planning::LostPart& part : report.advice.lost) {
+    answer.say(lost_part_text(part, shortfall.broken ? &*shortfall.broken : nullptr));
+  }
+}
+
+void add_next_step(const FixReport& report, const Remedy& step, Findings& answer) {
+  answer.say(fmt::format("{} removes that cause{}, but then {}. {}",
+                         deed_of(step),
+                         price_clause(step.extra_cost, report.prices.currency()),
+                         harm_clause(report.after_next_step),
+                         why_not_text(report.after_next_step, false)));
+}
+
+/// The runs of a fix have no loss, so they would not show what it mends.
+std::vector<const ExpectationResult*> objectives_to_show(const FixReport& report) {
+  const auto& run =
+      report.shortfall.run ? report.shortfall.run : report.advice.remedies.front().confirmed.run;
+  if (!run || !report.shortfall.failure.empty() || report.shortfall.availability ||
+      report.shortfall.burst || !report.conditions.survive.empty()) {
+    return {};
+  }
+  std::vector<const ExpectationResult*> objectives = by_urgency(*run);
+  std::erase_if(objectives, [&report](const ExpectationResult* one) {
+    return one->measure.text.empty() || (report.shortfall.run && one->verdict == Verdict::kMet);
+  });
+  return objectives;
 }
 
 Json busiest_json(const std::optional<FullPart>& part) {
@@ -112,57 +157,32 @@ std::vector<std::string> relieved_by(const planning::Remedy& fix) {
   return all;
 }
 
-Table fixes_table(const std::vector<planning::Remedy>& fixes, const Currency& currency) {
-  Table table({{"a month", Table::Align::kRight},
-               {"change", Table::Align::kLeft, 30},
-               {"relieves", Table::Align::kLeft, 10}});
-  for (const planning::Remedy& fix : fixes) {
-    for (std::size_t index = 0; index < fix.settings().size(); ++index) {
-      table.add_row({{index == 0 ? extra_cost_text(fix, currency) : "and"},
-                     {printable(fix.settings()[index])},
-                     {printable(relieved_by(fix)[index])}});
-    }
-  }
-  return table;
-}
-
 }  // namespace
 
-Findings findings_of(const planning::FixReport& report, const LoadRequest& scenario) {
+Findings findings_of(const FixReport& report, const Invocation& asked) {
+  const std::vector<Remedy>& fixes = report.advice.remedies;
   Findings answer;
-  answer.say(fix_headline(report));
-  answer.say(room_text(report));
-  if (const std::string trouble = trouble_text(report.shortfall); !trouble.empty()) {
-    answer.say(fmt::format("{} {}.",
-                           report.before == Verdict::kMissed ? "Missed without a change:"
-                                                             : "Inconclusive without a change:",
-                           trouble));
+  answer_fix(report, answer);
+  add_present_state(report, answer);
+  if (!fixes.empty()) {
+    answer.add(remedies_table(collected(fixes, [](const Remedy& one) { return &one; }),
+                              objectives_to_show(report),
+                              report.prices.currency()));
+    add_room(report, answer);
+    answer.note(fmt::format(
+        "A run of the whole system has confirmed each fix. Those that give nothing up come first, "
+        "and then the cheapest{}. Costs are without data transfer.",
+        report.is_exhaustive ? "" : " that napkin found"));
+    answer.next(
+        command_to_test(report.conditions, asked, fixes.front().settings(), report.settled));
+  } else if (const std::optional<Remedy>& step = report.advice.next_step) {
+    add_next_step(report, *step, answer);
+    answer.next(report.conditions.survive.empty()
+                    ? asked.command("why", step->settings())
+                    : command_to_test(report.conditions, asked, step->settings()));
   }
-  answer.say(report.before == Verdict::kMissed ? why_not_text(report.shortfall, false) : "");
-  for (const planning::LostPart& part : report.advice.lost) {
-    answer.say(lost_part_text(part, report.shortfall.broken ? &*report.shortfall.broken : nullptr));
-  }
-  answer.say(next_step_text(report));
-  answer.say(settled_text(report.settled));
-  answer.add(fixes_table(report.advice.remedies, report.prices.currency()));
-  for (const planning::Remedy& fix : report.advice.remedies) {
-    if (const std::string text = drawbacks_text(fix); !text.empty()) {
-      answer.note(report.advice.remedies.size() == 1
-                      ? text
-                      : fmt::format("{} works. {}", fmt::join(fix.settings(), " and "), text));
-    }
-  }
-  if (!report.advice.remedies.empty()) {
-    answer.note(
-        "A run of the whole system has confirmed each fix. Costs are without data transfer.");
-  }
+  answer.note(settled_text(report.settled));
   answer.note(effort_text(report.effort) + ".");
-  if (!report.advice.remedies.empty()) {
-    answer.add_command(
-        check_command(scenario.file,
-                      joined(joined(scenario.settings, report.load),
-                             joined(report.advice.remedies.front().settings(), report.settled))));
-  }
   return answer;
 }
 

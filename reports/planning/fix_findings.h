@@ -2,11 +2,11 @@
 
 #include "planning/remedies/fix_search.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 
-[[nodiscard]] Findings findings_of(const planning::FixReport& report, const LoadRequest& scenario);
+[[nodiscard]] Findings findings_of(const planning::FixReport& report, const Invocation& asked);
 
 [[nodiscard]] Json json_of(const planning::FixReport& report);
 

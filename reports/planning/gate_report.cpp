@@ -109,16 +109,32 @@ std::string row_sentence(const GateRow& row) {
              : row.change;
 }
 
-Table design_table(const GatedDesign& design) {
-  Table table({{"Verdict"},
-               {"what", Table::Align::kLeft, 24},
+/// True for a row that a first screen shows. One about the time outside outages mostly repeats that
+/// of the whole run.
+bool is_news(const GatedDesign& design, const GateRow& row) {
+  const auto repeats = [&row](const GateRow& other) {
+    return other.verdict == row.verdict && !other.name.empty() &&
+           row.name == other.name.substr(0, other.name.size() - 1) + ", outside outages)";
+  };
+  return (row.verdict != Verdict::kMet || row.is_better || !row.accepted.empty() ||
+          !row.change.empty()) &&
+         std::ranges::none_of(design.rows, repeats);
+}
+
+Table design_table(const GatedDesign& design, bool is_whole) {
+  Table table({{""},
+               {"", Table::Align::kLeft, 24},
                {"before", Table::Align::kRight},
                {"after", Table::Align::kRight},
                {"change", Table::Align::kRight, 0, true},
                {"", Table::Align::kLeft, 0, true}});
   for (const GateRow& row : design.rows) {
+    if (!is_whole && !is_news(design, row)) {
+      continue;
+    }
     const Table::Cell verdict =
-        !row.accepted.empty()                           ? Table::Cell{"accepted", Colour::kYellow}
+        !is_whole                                       ? mark_cell(row.counted())
+        : !row.accepted.empty()                         ? Table::Cell{"accepted", Colour::kYellow}
         : row.verdict == Verdict::kMissed               ? Table::Cell{"FAILED", Colour::kRed}
         : row.verdict == Verdict::kMet && row.is_better ? Table::Cell{"better", Colour::kGreen}
         : row.verdict == Verdict::kMet                  ? Table::Cell{row_word(row)}
@@ -129,7 +145,7 @@ Table design_table(const GatedDesign& design) {
                    {printable(gate_value(row, row.before))},
                    {is_word ? row.change : printable(gate_value(row, row.after))},
                    {gate_change(row)},
-                   {gate_margin(row)}});
+                   {is_whole || row.verdict == Verdict::kInconclusive ? gate_margin(row) : ""}});
     if (!row.is_compared && row.verdict != Verdict::kMet) {
       table.add_note(row_sentence(row));
     }
@@ -137,30 +153,88 @@ Table design_table(const GatedDesign& design) {
       table.add_note(printable(row.change));
     }
     if (!row.accepted.empty()) {
-      table.add_note(printable("because: " + row.accepted));
+      table.add_note(printable("accepted, because: " + row.accepted));
     }
   }
   return table;
 }
 
-std::string gate_headline(const GateReport& report) {
-  const auto same =
-      std::ranges::count(report.designs, DesignState::kUnchanged, &GatedDesign::state);
-  const auto changed = std::ssize(report.designs) - same;
-  const auto alike = std::ranges::count(report.designs, report.verdict(), &GatedDesign::verdict);
-  const std::string designs = fmt::format("{} changed design{}", changed, changed == 1 ? "" : "s");
-  return fmt::format(
-      "{} against {} ({}){}.",
-      changed == 0 ? "PASSED: no design has changed"
-      : report.verdict() == Verdict::kMet
-          ? "PASSED: " + designs
-          : fmt::format("{}: {} of {}",
-                        report.verdict() == Verdict::kMissed ? "FAILED" : "UNDECIDED",
-                        alike,
-                        designs),
-      report.ref,
-      report.commit.substr(0, 8),
-      same > 0 && changed > 0 ? fmt::format("; {} unchanged", same) : "");
+/// The row with the verdict of its design that users notice most.
+const GateRow* main_row(const GatedDesign& design) {
+  const GateRow* main = nullptr;
+  for (const std::string_view start : {"objective ", "error_rate(", "outage(", "p99(", ""}) {
+    for (const GateRow& row : design.rows) {
+      if (main == nullptr && row.counted() == design.verdict() && row.name.starts_with(start)) {
+        main = &row;
+      }
+    }
+  }
+  return main;
+}
+
+std::string gate_sentence(const GateReport& report) {
+  std::vector<const GatedDesign*> changed;
+  for (const GatedDesign& design : report.designs) {
+    if (design.state != DesignState::kUnchanged) {
+      changed.push_back(&design);
+    }
+  }
+  const Verdict verdict = report.verdict();
+  if (changed.empty()) {
+    return fmt::format("No design has changed since {}.", report.ref);
+  }
+  const std::string_view is = verdict == Verdict::kMissed ? "is" : "may be";
+  if (changed.size() > 1) {
+    const auto alike = std::ranges::count(report.designs, verdict, &GatedDesign::verdict);
+    return verdict == Verdict::kMet
+               ? fmt::format("All {} changed designs pass against {}.", changed.size(), report.ref)
+               : fmt::format("{} of {} changed designs {} worse than in {}.",
+                             alike,
+                             changed.size(),
+                             alike > 1 && verdict == Verdict::kMissed ? "are" : is,
+                             report.ref);
+  }
+  const GatedDesign& design = *changed.front();
+  const GateRow* const row = main_row(design);
+  if (design.state == DesignState::kNew && design.error.empty() && row != nullptr) {
+    return verdict == Verdict::kMet ? design.file + " is new, and passes."
+                                    : fmt::format("{} is new, and does not pass: {}, {}.",
+                                                  design.file,
+                                                  row->name,
+                                                  row_sentence(*row));
+  }
+  if (verdict == Verdict::kMet || !design.error.empty() || row == nullptr) {
+    return fmt::format("{} {} against {}.",
+                       design.file,
+                       verdict == Verdict::kMet ? "passes" : "was not judged",
+                       report.ref);
+  }
+  const bool has_values = row->is_compared && row->change.empty();
+  return fmt::format("{} {} worse than in {}: {}{} {}.",
+                     design.file,
+                     is,
+                     report.ref,
+                     row->name,
+                     has_values ? " goes" : ",",
+                     row_sentence(*row));
+}
+
+/// `lines` would accept the rows that have not passed.
+void add_acceptance(const std::vector<std::string>& lines,
+                    const std::string& command,
+                    Findings& answer) {
+  if (lines.empty()) {
+    return;
+  }
+  answer.next(command + " --accept \"REASON\"");
+  answer.begin_section("If a change is wanted", Findings::Shown::kInDetail);
+  answer.say(
+      fmt::format("Run this command again with --accept \"REASON\", or add these lines to {} at "
+                  "the top of the repository, with the reason after the #.",
+                  kAcceptedFile));
+  for (const std::string& line : lines) {
+    answer.add_verbatim(line);
+  }
 }
 
 }  // namespace
@@ -174,9 +248,13 @@ Verdict GateReport::verdict() const {
   return worst_among(collected(designs, &GatedDesign::verdict));
 }
 
-Findings findings_of(const GateReport& report) {
+Findings findings_of(const GateReport& report, const std::string& command) {
   Findings answer;
-  answer.say(gate_headline(report));
+  answer.answer_comparison(report.verdict(), gate_sentence(report));
+  const auto is_told = [](const GatedDesign& one) {
+    return one.state != DesignState::kUnchanged || !one.old_file.empty();
+  };
+  const auto told = std::ranges::count_if(report.designs, is_told);
   for (const std::string& note : report.notes) {
     answer.say(note);
   }
@@ -186,26 +264,33 @@ Findings findings_of(const GateReport& report) {
   };
   std::vector<std::string> lines;
   for (const GatedDesign& design : report.designs) {
-    if (design.state == DesignState::kUnchanged && design.old_file.empty()) {
+    if (!is_told(design)) {
       continue;
     }
-    answer.begin_section(
-        fmt::format("{}: {}{}",
-                    design.file,
-                    state_word(design.state),
-                    design.old_file.empty() ? "" : ", renamed from " + design.old_file));
+    if (told > 1 || design.state != DesignState::kChanged || !design.old_file.empty()) {
+      answer.begin_section(
+          fmt::format("{}: {}{}",
+                      design.file,
+                      state_word(design.state),
+                      design.old_file.empty() ? "" : ", renamed from " + design.old_file));
+    }
     answer.say(design.error.empty()
                    ? ""
                    : "Not judged: " + design.error.substr(0, design.error.find('\n')));
     add_summary(design, answer);
-    answer.add(design_table(design));
+    answer.add(design_table(design, false), Findings::Shown::kInBrief);
+    answer.add(design_table(design, true), Findings::Shown::kInDetail);
     for (const std::string& note : design.notes) {
-      answer.note(note);
+      if (told > 1) {
+        answer.say(note);
+      } else {
+        answer.caveat(note);
+      }
     }
-    answer.note(design.verdict() == Verdict::kInconclusive && design.error.empty() &&
-                        std::ranges::any_of(design.rows, is_by_noise)
-                    ? "More --effort, or a longer run.duration, may decide."
-                    : "");
+    answer.caveat(design.verdict() == Verdict::kInconclusive && design.error.empty() &&
+                          std::ranges::any_of(design.rows, is_by_noise)
+                      ? "More --effort, or a longer run.duration, may decide."
+                      : "");
     for (const GateRow& row : design.rows) {
       if (design.error.empty() && row.counted() != Verdict::kMet &&
           row.counted() == design.verdict()) {
@@ -213,16 +298,14 @@ Findings findings_of(const GateReport& report) {
       }
     }
   }
-  if (!lines.empty()) {
-    answer.begin_section("If a change is wanted");
-    answer.say(
-        fmt::format("Run this command again with --accept \"REASON\", or add these lines to {} at "
-                    "the top of the repository, with the reason after the #.",
-                    kAcceptedFile));
-  }
-  for (const std::string& line : lines) {
-    answer.add_command(line);
-  }
+  const auto unchanged = std::ssize(report.designs) - told;
+  answer.label(
+      "Basis",
+      fmt::format("{} is {}{}",
+                  report.ref,
+                  report.commit.substr(0, 8),
+                  unchanged > 0 && told > 0 ? fmt::format("; {} unchanged", unchanged) : ""));
+  add_acceptance(lines, command, answer);
   const auto doubtful = std::ranges::find_if(
       report.designs, [](const GatedDesign& one) { return !one.doubt.empty(); });
   if (doubtful != report.designs.end() && report.verdict() == Verdict::kMet) {

@@ -9,7 +9,7 @@
 
 #include "reports/checked_scenario.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 
@@ -73,7 +73,8 @@ struct GateReport {
   [[nodiscard]] Verdict verdict() const;
 };
 
-[[nodiscard]] Findings findings_of(const GateReport& report);
+/// `command` repeats the comparison.
+[[nodiscard]] Findings findings_of(const GateReport& report, const std::string& command);
 
 [[nodiscard]] Json json_of(const GateReport& report);
 

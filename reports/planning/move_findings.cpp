@@ -241,18 +241,20 @@ std::string move_cost_text(const MoveReport& report) {
                         money(std::abs(*report.monthly_dollars), report.currency),
                         *report.monthly_dollars < 0 ? "less" : "more")
           : "no known price";
-  return fmt::format("Cost: {}, and {} once for data transfer.{}",
-                     plan.servers == 0 ? "no further server"
-                                       : fmt::format("{} for {} server{}",
-                                                     monthly,
-                                                     std::abs(plan.servers),
-                                                     std::abs(plan.servers) == 1 ? "" : "s"),
-                     money(report.transfer_dollars, report.currency),
-                     plan.kind == MoveKind::kReplicaCopy || plan.disk_bytes == 0
-                         ? ""
-                         : fmt::format(" Until the old {} are removed, the disks hold {} more.",
-                                       plan.kind == MoveKind::kReassignment ? "replicas" : "rows",
-                                       volume_text(plan.disk_bytes)));
+  const std::string transfer = money(report.transfer_dollars, report.currency);
+  return fmt::format(
+      "Cost: {}{}.{}",
+      plan.servers == 0 ? "no further server"
+                        : fmt::format("{} for {} server{}",
+                                      monthly,
+                                      std::abs(plan.servers),
+                                      std::abs(plan.servers) == 1 ? "" : "s"),
+      transfer == money(0, report.currency) ? "" : ", and " + transfer + " once for data transfer",
+      plan.kind == MoveKind::kReplicaCopy || plan.disk_bytes == 0
+          ? ""
+          : fmt::format(" Until the old {} are removed, the disks hold {} more.",
+                        plan.kind == MoveKind::kReassignment ? "replicas" : "rows",
+                        volume_text(plan.disk_bytes)));
 }
 
 /// What the plan does not know.
@@ -260,7 +262,8 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
   const TimelineMove& move = report.move;
   const double seen = to_seconds(report.stretches.copy.measured());
   const char* const load = report.follows_curve ? " at the peak load" : "";
-  answer.note(
+  answer.label(
+      "Basis",
       seen >= report.seconds_with(written) || !move.copies()
           ? fmt::format(
                 "Simulated and judged{}: {} from the start of the change.", load, clock_text(seen))
@@ -271,14 +274,14 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
                         report.follows_curve ? " along the curve of the load" : ""));
   if (move.plan.kind == MoveKind::kReplicaCopy && move.plan.catch_up_per_byte == 0 &&
       10 * written.duration.catch_up > written.duration.copy) {
-    answer.note(
+    answer.caveat(
         "The catch-up depends on apply, the time of a replica for one write. Measure it for your "
         "database.");
   }
   if (report.write_pause && move.plan.discovery == 0s &&
       (move.method == nullptr ||
        find_in(move.method->values, "discovery_takes", &ProductValue::key) == nullptr)) {
-    answer.note(
+    answer.caveat(
         "A real cut-over takes longer, because here the routers learn of it at once. Set "
         "discovery_takes to their delay.");
   }
@@ -289,9 +292,13 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
 
 void add_step(const MoveReport& report, const std::string& stop_reason, Findings& answer) {
   const TimelineMove& move = report.move;
+  if (!report.written && !stop_reason.empty() && answer.headline().empty()) {
+    answer_stopped(answer, stop_reason);
+    return;
+  }
   if (!report.written) {
     answer.say(
-        !stop_reason.empty() ? stopped_text(stop_reason)
+        !stop_reason.empty() ? "No result: the search was " + stop_reason + "."
         : move.copies()
             ? fmt::format("No result: the copy of {} makes no progress. napkin run tells why.",
                           move.component)
@@ -307,7 +314,7 @@ void add_step(const MoveReport& report, const std::string& stop_reason, Findings
                        "The timeline rolls it back after {}; these figures are for the whole move.",
                        clock_text(to_seconds(move.rolled_back_after)))
                  : "");
-  answer.say(method_text(move));
+  answer.note(method_text(move));
   if (written.is_held_back) {
     answer.say(fmt::format("{}, because {}.",
                            written.wanted > 0
@@ -321,18 +328,18 @@ void add_step(const MoveReport& report, const std::string& stop_reason, Findings
                  : "");
   answer.say(report.has_searched ? fastest_text(report) : "");
   answer.say(recommended_text(report, written));
+  answer.say(move.copies() || report.monthly_dollars ? move_cost_text(report) : "");
   answer.add(phase_table(report));
   if (move.copies()) {
     answer.add(std::vector{phase_chart(report)});
   }
   if (std::isfinite(report.seconds_with(written))) {
-    answer.say(loss_text("source", report.lost_source, move, written));
-    answer.say(loss_text("target", report.lost_target, move, written));
+    answer.caveat(loss_text("source", report.lost_source, move, written));
+    answer.caveat(loss_text("target", report.lost_target, move, written));
     if (report.lost_source && move.method != nullptr && !move.method->after_crash.empty()) {
-      answer.say("In reality: " + move.method->after_crash);
+      answer.caveat("In reality: " + move.method->after_crash);
     }
   }
-  answer.say(move.copies() || report.monthly_dollars ? move_cost_text(report) : "");
   add_basis(report, written, answer);
 }
 
@@ -392,8 +399,9 @@ Findings findings_of(const planning::MoveSequence& all) {
                  : all.left_out > 0
                      ? "the timeline has further changes, which only napkin check judges"
                      : "");
-  answer.say(all.stop_reason.empty() ? ""
-                                     : "The plan is incomplete: it was " + all.stop_reason + ".");
+  answer.caveat(
+      all.stop_reason.empty() ? "" : "The plan is incomplete: it was " + all.stop_reason + ".",
+      true);
   answer.note(
       all.left_out == 0
           ? ""

@@ -2,7 +2,7 @@
 
 #include "planning/moves/move_sequence.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 

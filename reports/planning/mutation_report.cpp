@@ -41,7 +41,7 @@ Findings findings_of(const MutatedScenario& report) {
                   report.file,
                   report.count(RemovalOutcome::kNoticed),
                   std::ssize(report.removals) - needed - report.count(RemovalOutcome::kUntried)));
-  Table table({{"Outcome"},
+  Table table({{"outcome"},
                {"line", Table::Align::kRight, 12},
                {"removed", Table::Align::kLeft, 20},
                {"at", Table::Align::kLeft, 12, true}});
@@ -61,14 +61,14 @@ Findings findings_of(const MutatedScenario& report) {
     }
   }
   answer.add(std::move(table));
-  answer.note(report.count(RemovalOutcome::kUnnoticed) > 0
-                  ? "The scenario still passes without an unnoticed part, so nothing tests that "
-                    "part. Add an "
-                    "objective, a checker or a fault that needs it. A removed key falls back to "
-                    "its default."
-                  : "");
+  answer.say(report.count(RemovalOutcome::kUnnoticed) > 0
+                 ? "The scenario still passes without an unnoticed part, so nothing tests that "
+                   "part. Add an "
+                   "objective, a checker or a fault that needs it. A removed key falls back to "
+                   "its default."
+                 : "");
   if (const std::ptrdiff_t untried = report.count(RemovalOutcome::kUntried); untried > 0) {
-    answer.note(fmt::format("Not tried: {} more. Raise --mutate-effort or --max-wall.", untried));
+    answer.caveat(fmt::format("Not tried: {} more. Raise --mutate-effort or --max-wall.", untried));
   }
   answer.note(
       needed > 0

@@ -8,7 +8,7 @@
 
 #include "reports/checked_scenario.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 

@@ -1,6 +1,7 @@
 #include "reports/planning/plan_basis.h"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <set>
@@ -15,6 +16,7 @@
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/plan_decision.h"
+#include "reports/planning/plan_reasons.h"
 #include "reports/planning/search_text.h"
 #include "reports/planning/whole_plan_findings.h"
 #include "sim/base/numbers.h"
@@ -52,6 +54,9 @@ Table assumptions_table(const planning::WholePlan& plan) {
   }
   add("mean load", whole_or_exact(keys.average) + " of the load");
   add("reserve", whole_or_exact(keys.reserve));
+  if (keys.lead_months > 0) {
+    add("lead time", fmt::format("{} month{}", keys.lead_months, keys.lead_months == 1 ? "" : "s"));
+  }
   add("must survive", keys.survive.value_or("no failure"));
   for (const std::string& axis : keys.vary) {
     add("may change", axis);
@@ -139,16 +144,24 @@ Json step_json(const planning::WholePlan& plan, const planning::PlanStep& step) 
                         {"seconds", one.seconds()},
                         {"to", one.to}};
   };
-  return Json::Object{{"changes", collected(step.changes, change_json)},
-                      {"confirmed_load", step.confirmed_load},
-                      {"doubt", step.doubt ? Json(trouble_text(*step.doubt)) : Json()},
-                      {"extra_cost", step.extra_dollars * plan.currency.per_dollar},
-                      {"first_month", step.first_month},
-                      {"last_month", step.last_month},
-                      {"reason", step.reason ? Json(limit_text(*step.reason)) : Json()},
-                      {"recovers", true},
-                      {"reshardings", collected(step.reshardings, resharding)},
-                      {"settings", step.settings}};
+  const auto outage = [](const planning::SurvivedLoss& one) -> Json {
+    return Json::Object{
+        {"loss", one.parts},
+        {"seconds", one.outage.has_end() ? Json(to_seconds(one.outage.length)) : Json()}};
+  };
+  return Json::Object{
+      {"changes", collected(step.changes, change_json)},
+      {"confirmed_load", step.confirmed_load},
+      {"doubt", step.doubt ? Json(trouble_text(*step.doubt)) : Json()},
+      {"extra_cost", step.extra_dollars * plan.currency.per_dollar},
+      {"first_month", step.first_month},
+      {"last_month", step.last_month},
+      {"reason", step.reason ? Json(limit_text(*step.reason)) : Json()},
+      {"order_month", std::max<std::int64_t>(step.first_month - plan.keys.lead_months, 0)},
+      {"outages", collected(worst_outages(step), outage)},
+      {"recovers", true},
+      {"reshardings", collected(step.reshardings, resharding)},
+      {"settings", step.settings}};
 }
 
 Json::Object plan_units(const planning::WholePlan& plan) {
@@ -171,7 +184,7 @@ Json::Object plan_units(const planning::WholePlan& plan) {
 }  // namespace
 
 void add_assumptions(const planning::WholePlan& plan, Findings& findings) {
-  findings.begin_section("Assumptions");
+  findings.begin_section("Assumptions", Findings::Shown::kInDetail);
   add_effects(plan, findings);
   findings.add(assumptions_table(plan), Findings::Shown::kInDocuments);
   if (!plan.availability.empty()) {
@@ -192,7 +205,12 @@ Json json_of(const planning::WholePlan& plan) {
   }
   const auto step = [&plan](const planning::PlanStep& one) { return step_json(plan, one); };
   const auto resource = [](const planning::ResourceOutlook& one) -> Json {
-    return Json::Object{{"full_in_month", one.full_in}, {"level", one.level}, {"name", one.name}};
+    return Json::Object{
+        {"full_in_month", one.full_in},
+        {"level", one.level},
+        {"name", one.name},
+        {"relief",
+         std::array{"servers", "shards", "none"}.at(static_cast<std::size_t>(one.relief))}};
   };
   const auto point = [&units](const planning::LoadPoint& one) -> Json {
     return Json::Object{{"load", one.load},

@@ -3,7 +3,7 @@
 
 #include "planning/growth/whole_plan.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 

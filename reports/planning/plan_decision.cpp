@@ -10,6 +10,8 @@
 #include <fmt/ranges.h>
 
 #include "reports/planning/availability_findings.h"
+#include "reports/planning/plain_words.h"
+#include "reports/planning/plan_reasons.h"
 #include "reports/planning/search_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
@@ -23,23 +25,26 @@ namespace {
 using planning::PlanStep;
 using planning::WholePlan;
 
-/// "web from 6 to 9 servers and db from 2 to 4 cores each".
-std::string hardware_text(const std::vector<planning::HardwareChange>& changes) {
-  const auto text = [](const planning::HardwareChange& one) {
-    return fmt::format("{} from {} to {} {}", one.component, one.from, one.to, one.things);
-  };
-  return fmt::format("{}", fmt::join(collected(changes, text), " and "));
+using Shown = Findings::Shown;
+
+/// Empty unless the new servers are shards.
+std::string split_text(const PlanStep& step) {
+  const auto parts = collected(step.reshardings, [](const planning::Resharding& one) {
+    return fmt::format("the data of {} into {} parts", one.component, one.to);
+  });
+  return parts.empty() ? "" : " (splitting " + listed(parts) + ")";
 }
 
-/// "Grow web from 6 to 9 servers now, for $120 more a month". The table of purchases has the keys.
+/// "Grow web from 6 to 9 servers now, for $120 more a month". The appendix has the keys.
 std::string purchase_clause(const WholePlan& plan, const PlanStep& step) {
-  return fmt::format(
-      "{} {}, {}",
-      step.hardware.empty() ? "Change the settings below" : "Grow " + hardware_text(step.hardware),
-      when_needed(plan, step),
-      step.extra_dollars < 0.5
-          ? "at no further cost"
-          : "for " + money(step.extra_dollars, plan.currency) + " more a month");
+  return fmt::format("{} {}, {}",
+                     step.hardware.empty()
+                         ? "Change " + changes_text(step.changes)
+                         : "Grow " + hardware_text(step.hardware) + split_text(step),
+                     when_needed(plan, step),
+                     step.extra_dollars < 0.5
+                         ? "at no further cost"
+                         : "for " + money(step.extra_dollars, plan.currency) + " more a month");
 }
 
 std::vector<const PlanStep*> purchases_of(const WholePlan& plan) {
@@ -54,41 +59,41 @@ std::vector<const PlanStep*> purchases_of(const WholePlan& plan) {
 
 std::string purchase_sentence(const WholePlan& plan) {
   const std::vector<const PlanStep*> purchases = purchases_of(plan);
-  const std::string until = plan.keys.date_of(plan.steps.back().last_month);
+  const std::int64_t last = plan.steps.back().last_month;
+  const std::string until =
+      plan.keys.month_name(last) + (last == plan.keys.months ? ", where the plan ends" : "");
   if (purchases.empty()) {
-    if (plan.verdict() != Verdict::kMet) {
-      return fmt::format("Today's fleet carries the load through {}.", until);
-    }
-    return fmt::format("Buy nothing: today's fleet is enough through {}.", until);
+    return fmt::format("{} servers are enough through {}.",
+                       plan.verdict() == Verdict::kMet ? "Buy nothing: today's" : "Today's",
+                       until);
   }
   const std::size_t more = purchases.size() - 1;
-  return fmt::format("{}; {} through {}.",
+  return fmt::format("{}. {} through {}.",
                      purchase_clause(plan, *purchases[0]),
-                     more == 0   ? "that is enough"
-                     : more == 1 ? "one more purchase carries the load"
-                                 : fmt::format("{} more purchases carry the load", more),
+                     more == 0   ? "That is enough"
+                     : more == 1 ? "One later purchase carries the load"
+                                 : fmt::format("{} later purchases carry the load", more),
                      until);
 }
 
 std::string dead_end_sentence(const WholePlan& plan) {
   const planning::DeadEnd& end = *plan.dead_end;
   return fmt::format(
-      "{} the load {}: {}{}.",
-      end.limit.verdict == Verdict::kMissed ? "No allowed change carries"
-                                            : "Cannot tell whether an allowed change carries",
-      end.month == 0 ? "of today" : fmt::format("from {} on", plan.keys.date_of(end.month)),
-      end.settings.empty() ? "" : "with the best fleet, ",
-      limit_text(end.limit));
+      "{} the load {}.",
+      end.limit.verdict == Verdict::kMissed
+          ? "No purchase that this plan may choose carries"
+          : "It is open whether any purchase that this plan may choose carries",
+      end.month == 0 ? "of today" : fmt::format("from {} on", plan.keys.month_name(end.month)));
 }
 
 std::string promise_sentence(const WholePlan& plan) {
   return fmt::format(
-      "Runs {} that each fleet carries its peak{}{}.",
+      "simulations {} that each fleet carries its peak{}{}",
       std::ranges::any_of(plan.steps, [](const PlanStep& one) { return one.doubt.has_value(); })
           ? "suggest"
           : "confirm",
-      plan.keys.reserve > 0 ? " with a reserve of " + whole_or_exact(plan.keys.reserve) : "",
-      plan.keys.survive ? " and survives " + survived_text(*plan.keys.survive) : "");
+      plan.keys.reserve > 0 ? " with the reserve" : "",
+      plan.keys.survive ? ", also after " + survived_text(*plan.keys.survive) : "");
 }
 
 std::string availability_sentence(const WholePlan& plan) {
@@ -105,16 +110,19 @@ std::string availability_sentence(const WholePlan& plan) {
 void add_failures(const WholePlan& plan, Findings& answer) {
   if (plan.dead_end) {
     answer.say(dead_end_sentence(plan));
-    answer.say(why_not_text(plan.dead_end->limit.shortfall));
-    const std::vector<std::string>& fleet = plan.dead_end->settings;
-    answer.say(fleet.empty() ? "" : fmt::format("That fleet has {}.", fmt::join(fleet, " and ")));
+    answer.say(fmt::format(
+        "{} {}.",
+        plan.dead_end->settings.empty() ? "The reason:" : "Even with the largest choice,",
+        limit_in_words(plan, plan.dead_end->limit, nullptr)));
+    answer.say(why_not_text(plan.dead_end->limit.shortfall, false));
   }
   if (const auto& end = plan.unavailable) {
-    answer.say(fmt::format("No allowed change {}meets the availability from {} on: {}.",
-                           end->limit.verdict == Verdict::kMissed ? "" : "certainly ",
-                           plan.keys.date_of(end->month),
-                           trouble_text(end->limit.shortfall)));
-    answer.say(why_not_text(end->limit.shortfall));
+    answer.say(fmt::format(
+        "No purchase that this plan may choose {}meets the availability from {} on: {}.",
+        end->limit.verdict == Verdict::kMissed ? "" : "certainly ",
+        plan.keys.month_name(end->month),
+        trouble_text(end->limit.shortfall)));
+    answer.say(why_not_text(end->limit.shortfall, false));
     return;
   }
   for (const planning::AvailabilityReport& report : plan.availability) {
@@ -132,7 +140,7 @@ void add_further_news(const WholePlan& plan, Findings& answer) {
     }
   }
   if (!lasting.empty()) {
-    answer.say(fmt::format(
+    answer.caveat(fmt::format(
         "The true availability is lower: service had not returned minutes after a fault of {}.",
         fmt::join(lasting, ", ")));
   }
@@ -141,45 +149,17 @@ void add_further_news(const WholePlan& plan, Findings& answer) {
       answer.say(fmt::format(
           "After the peak, change {} in {}.",
           step.hardware.empty() ? changes_text(step.changes) : hardware_text(step.hardware),
-          plan.keys.date_of(step.first_month)));
+          plan.keys.month_name(step.first_month)));
     }
   }
 }
 
-/// "web" for its cores, and else "db (disk space)".
-std::string short_name(const planning::ResourceUse& use) {
-  return use.name.ends_with(" (cores)") ? use.name.substr(0, use.name.rfind(' ')) : use.name;
-}
-
-/// "an objective is missed", with its value and its limit in words.
-std::string harm_clause(const planning::Limit& limit) {
-  const std::optional<ExpectationResult>& unmet = limit.shortfall.unmet;
-  if (!limit.arithmetic.empty() || limit.misfit || !limit.shortfall.failure.empty() || !unmet ||
-      !unmet->value || unmet->invalid || unmet->verdict != Verdict::kMissed ||
-      unmet->measure.text.empty()) {
-    return limit_text(limit);
-  }
-  return fmt::format("{} would be {}, against a limit of {}",
-                     unmet->measure.text,
-                     with_unit(*unmet->value, unmet->unit),
-                     with_unit(unmet->limit, unmet->unit));
-}
-
 std::string reason_sentence(const WholePlan& plan, const PlanStep& step) {
-  const planning::MonthDemand& demand = plan.demand[static_cast<std::size_t>(step.first_month)];
-  const planning::Limit& limit = *step.reason;
-  const bool names_resource = !limit.arithmetic.empty() || limit.shortfall.full ||
-                              limit.shortfall.overload || !limit.shortfall.failure.empty();
-  return fmt::format("The reason: {} the system must carry {}{}, and without the purchase {}{}.",
-                     step.first_month == 0 ? "today" : "in " + plan.keys.date_of(step.first_month),
-                     load_text_of(plan, demand.needed),
-                     plan.keys.reserve > 0 ? " with its reserve" : "",
-                     step.without_it && !names_resource
-                         ? fmt::format("{} would be {} busy, and ",
-                                       short_name(*step.without_it),
-                                       whole_percent(step.without_it->level))
-                         : "",
-                     harm_clause(limit));
+  return fmt::format(
+      "{}, without the purchase, {}.",
+      step.first_month == 0 ? "Already today"
+                            : "From " + plan.keys.month_name(step.first_month) + " on",
+      limit_in_words(plan, *step.reason, step.without_it ? &*step.without_it : nullptr));
 }
 
 /// Another purchase, or else the same one at another time.
@@ -188,7 +168,7 @@ std::string alternative_sentence(const WholePlan& plan) {
   const PlanStep& first = *purchases.front();
   if (const std::optional<planning::Alternative>& other = plan.alternative) {
     return fmt::format(
-        "The next best choice is to {}, for {} more a month; it has passed the first tests.",
+        "The next best choice is to {}, for {} more a month; it has had only the first tests.",
         other->hardware.empty() ? "change " + changes_text(other->changes)
                                 : "grow " + hardware_text(other->hardware),
         money(other->extra_dollars, plan.currency));
@@ -201,29 +181,46 @@ std::string alternative_sentence(const WholePlan& plan) {
       ++month;
     }
     if (month > first.first_month) {
-      return fmt::format(
-          "The next best choice is to use up the reserve, and {}.",
-          month > plan.keys.months ? "buy nothing" : "buy only before " + plan.keys.date_of(month));
+      return fmt::format("The next best choice is to use up the reserve, and {}.",
+                         month > plan.keys.months
+                             ? "buy nothing"
+                             : "buy only before " + plan.keys.month_name(month));
     }
   }
   return purchases.size() > 1
              ? "The next best choice is to make the later purchases together with the first."
-             : "No other change in planning.vary can take the place of this purchase.";
+             : "None of the other choices of this plan can take the place of this purchase.";
 }
 
+/// When to order, or to plan again. The use of a nearly idle resource would be no useful alarm.
 std::string sign_sentence(const WholePlan& plan) {
+  constexpr double kTellingUse = 0.3;
+  const std::vector<const PlanStep*> purchases = purchases_of(plan);
+  const std::int64_t lead = plan.keys.lead_months;
+  if (lead > 0 && !purchases.empty()) {
+    const std::int64_t month = purchases.front()->first_month - lead;
+    return fmt::format("Delivery takes {} month{}, so order {}.",
+                       lead,
+                       lead == 1 ? "" : "s",
+                       month > 0    ? "before " + plan.keys.month_name(month)
+                       : month == 0 ? "now"
+                                    : "now; even so, it arrives too late");
+  }
   if (!plan.sign) {
     return "";
   }
   const planning::ResourceUse& sign = *plan.sign;
   const bool is_last = sign.month == plan.steps.back().last_month;
-  return fmt::format(
-      fmt::runtime(is_last ? "Plan again if {} passes {}{} before {}."
-                           : "Order when {} passes {}{}, which the plan expects in {}."),
-      short_name(sign),
-      whole_percent(sign.level),
-      sign.is_data ? "" : " at the daily peak",
-      plan.keys.date_of(sign.month));
+  const double load = plan.demand[static_cast<std::size_t>(sign.month)].load;
+  return fmt::format(fmt::runtime(is_last ? "Plan again if {} before {}."
+                                          : "Order when {}, which the plan expects in {}."),
+                     sign.level < kTellingUse
+                         ? "the load passes " + load_words(plan, load)
+                         : fmt::format("{} is over {} {}",
+                                       resource_words(sign.name),
+                                       whole_percent(sign.level),
+                                       sign.is_data ? "full" : "busy at the daily peak"),
+                     plan.keys.month_name(sign.month));
 }
 
 /// Compares the plan with the use that `--max` advises.
@@ -245,7 +242,7 @@ std::string advised_use_sentence(const WholePlan& plan) {
     return fmt::format(
         "No server passes the advised {} at a planned peak; the busiest is {}, at {}{}.",
         advised,
-        short_name(*worst.busiest),
+        resource_words(worst.busiest->name),
         whole_percent(at_peak(worst)),
         with_reserve);
   }
@@ -254,7 +251,7 @@ std::string advised_use_sentence(const WholePlan& plan) {
       "only "
       "what the objectives need. To stay below it, set planning.reserve to {}.",
       plan.keys.date_of(worst.last_month),
-      short_name(*worst.busiest),
+      resource_words(worst.busiest->name),
       whole_percent(at_peak(worst)),
       with_reserve,
       advised,
@@ -267,10 +264,24 @@ std::string load_text_of(const WholePlan& plan, double load) {
   return planning::amount(load, plan.parameter.unit());
 }
 
+std::string load_words(const WholePlan& plan, double load) {
+  const bool is_rate = plan.parameter.unit() == "1/s";
+  return is_rate ? with_prefix(round_to_digits(load, 3)) + " requests a second"
+         : plan.keys.growth.of == "load"
+             ? load_text_of(plan, load)
+             : fmt::format("{} ({})", load_text_of(plan, load), plan.keys.growth.of);
+}
+
+std::string hardware_text(const std::vector<planning::HardwareChange>& changes) {
+  return listed(collected(changes, [](const planning::HardwareChange& one) {
+    return fmt::format("{} from {} to {} {}", one.component, one.from, one.to, one.things);
+  }));
+}
+
 std::string when_needed(const WholePlan& plan, const PlanStep& step) {
   return step.first_month == 0
              ? "now"
-             : (step.reason ? "before " : "from ") + plan.keys.date_of(step.first_month);
+             : (step.reason ? "before " : "from ") + plan.keys.month_name(step.first_month);
 }
 
 std::string changes_text(const std::vector<planning::StepChange>& changes) {
@@ -330,7 +341,7 @@ std::string cost_sentence(const WholePlan& plan) {
                      rise < 0 ? "falls" : "rises",
                      amount(first.dollars),
                      amount(last.dollars),
-                     plan.keys.date_of(months),
+                     plan.keys.month_name(months),
                      fmt::join(parts, ", "),
                      months == 1 ? "month will" : fmt::format("{} months", months),
                      amount(plan.total_dollars()),
@@ -341,33 +352,55 @@ void add_decision(const WholePlan& plan, Findings& answer) {
   add_failures(plan, answer);
   if (plan.steps.empty()) {
     answer.say(fmt::format("The system must carry {} today.",
-                           load_text_of(plan, plan.demand.front().needed)));
-    answer.say(fmt::format(
-        "Allow other changes in planning.vary. To find them, add: --fix{}{}",
-        plan.keys.survive ? " --survive \"" + *plan.keys.survive + "\"" : "",
-        plan.keys.reserve > 0 ? " --reserve " + whole_or_exact(plan.keys.reserve) : ""));
+                           load_words(plan, plan.demand.front().needed)));
     return;
   }
   answer.say(purchase_sentence(plan));
   const std::vector<const PlanStep*> purchases = purchases_of(plan);
+  answer.say(growth_sentence(plan));
   answer.say(purchases.empty() ? "" : reason_sentence(plan, *purchases.front()));
-  answer.say(plan.dead_end || plan.bills.empty() ? "" : cost_sentence(plan));
-  answer.say(purchases.empty() || !plan.today ? "" : alternative_sentence(plan));
+  answer.say(outages_sentence(plan));
   answer.say(sign_sentence(plan));
-  answer.claim(promise_sentence(plan));
-  answer.say(advised_use_sentence(plan));
-  answer.say(plan.availability.empty() ? "" : availability_sentence(plan));
+  answer.say(plan.dead_end || plan.bills.empty() ? "" : cost_sentence(plan));
+  answer.say(purchases.empty() || !plan.today ? "" : alternative_sentence(plan), Shown::kInDetail);
+  add_further_news(plan, answer);
+  const auto has_doubt = [](const PlanStep& step) { return step.doubt.has_value(); };
+  if (const auto step = std::ranges::find_if(plan.steps, has_doubt); step != plan.steps.end()) {
+    answer.qualify(fmt::format(
+        "the simulations do not prove it for {}, and the plan buys nothing for that doubt",
+        plan.keys.month_name(step->last_month)));
+  }
+}
+
+void add_grounds(const WholePlan& plan, Findings& answer) {
+  if (plan.dead_end) {
+    const std::vector<std::string>& fleet = plan.dead_end->settings;
+    answer.say(fmt::format("At the dead end{}: {}. planning.vary can allow other changes.",
+                           fleet.empty() ? "" : ", with " + listed(fleet),
+                           limit_text(plan.dead_end->limit)));
+  }
+  if (plan.steps.empty()) {
+    return;
+  }
+  answer.label("Basis", promise_sentence(plan));
   for (const PlanStep& step : plan.steps) {
+    if (step.reason) {
+      const planning::MonthDemand& demand = plan.demand[static_cast<std::size_t>(step.first_month)];
+      answer.say(fmt::format("Change {} {}. Without that, at {}: {}.",
+                             changes_text(step.changes),
+                             when_needed(plan, step),
+                             load_text_of(plan, demand.needed),
+                             limit_text(*step.reason)));
+    }
     if (step.doubt) {
-      answer.say(
-          fmt::format("Unproven for {}: {}. The plan buys nothing for this doubt; a larger "
-                      "--effort would decide it.",
-                      plan.keys.date_of(step.last_month),
-                      trouble_text(*step.doubt)));
+      answer.caveat(fmt::format("Unproven for {}: {}. A larger --effort would decide it.",
+                                plan.keys.month_name(step.last_month),
+                                harm_clause(*step.doubt)));
     }
   }
-  add_further_news(plan, answer);
-  answer.note(plan.availability.empty() ? "--availability tells the cost of faults." : "");
+  answer.say(advised_use_sentence(plan));
+  answer.say(plan.availability.empty() ? "--availability tells the cost of faults."
+                                       : availability_sentence(plan));
 }
 
 }  // namespace napkin::reports

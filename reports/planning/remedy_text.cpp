@@ -1,13 +1,18 @@
 #include "reports/planning/remedy_text.h"
 
+#include <algorithm>
+#include <cmath>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "reports/notice_text.h"
+#include "reports/planning/search_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/numbers.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/measure/result_queries.h"
@@ -82,6 +87,13 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
   return all;
 }
 
+/// The keys of a map would not fit a column.
+std::string brief_present_text(const planning::Candidate& candidate) {
+  return candidate.present.starts_with('{') || candidate.present.starts_with('[')
+             ? "set"
+             : present_text(candidate);
+}
+
 }  // namespace
 
 std::string present_text(const planning::Candidate& candidate) {
@@ -106,6 +118,55 @@ std::string drawbacks_text(const planning::Remedy& remedy) {
     }
   }
   return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+std::string price_text(std::optional<double> extra_dollars, const Currency& currency) {
+  if (!extra_dollars) {
+    return "price unknown";
+  }
+  const std::string amount = money(std::abs(*extra_dollars), currency);
+  return amount == money(0, currency) ? "free" : (*extra_dollars < 0 ? "-" : "+") + amount;
+}
+
+Table remedies_table(const std::vector<const planning::Remedy*>& remedies,
+                     std::vector<const ExpectationResult*> objectives,
+                     const Currency& currency) {
+  constexpr std::size_t kMeasuresMax = 2;
+  objectives.resize(std::min(objectives.size(), kMeasuresMax));
+  std::vector<Table::Column> columns{{"fix", Table::Align::kLeft, 24},
+                                     {"now", Table::Align::kLeft, 10},
+                                     {"a month", Table::Align::kRight}};
+  for (const ExpectationResult* const objective : objectives) {
+    const bool is_first = objective == objectives.front();
+    columns.push_back({printable(objective->measure.text), Table::Align::kRight, 12, !is_first});
+  }
+  Table table(columns);
+  for (const planning::Remedy* const remedy : remedies) {
+    std::vector<std::vector<Table::Cell>> rows;
+    for (const planning::Remedy::Change& change : remedy->changes) {
+      std::string present = printable(brief_present_text(change.candidate));
+      for (const std::string& setting : change.candidate.settings(change.value)) {
+        rows.push_back(
+            {{printable((rows.empty() ? "" : "and ") + setting)}, {std::exchange(present, "")}});
+        rows.back().resize(columns.size());
+      }
+    }
+    rows.back()[2] = {price_text(remedy->extra_cost, currency)};
+    for (std::size_t index = 0; index < objectives.size(); ++index) {
+      const auto& run = remedy->confirmed.run;
+      const ExpectationResult* const then =
+          run ? find_in(run->expectations, objectives[index]->text, &ExpectationResult::text)
+              : nullptr;
+      rows.back()[3 + index] = {then == nullptr ? "-" : printable(judged_line(*then).measured)};
+    }
+    for (std::vector<Table::Cell>& row : rows) {
+      table.add_row(std::move(row));
+    }
+    if (const std::string drawbacks = drawbacks_text(*remedy); !drawbacks.empty()) {
+      table.add_note(printable(drawbacks));
+    }
+  }
+  return table;
 }
 
 Json remedy_json(const planning::Remedy& remedy) {

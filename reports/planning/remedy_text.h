@@ -4,6 +4,7 @@
 
 #include "planning/remedies/adviser.h"
 #include "reports/files/json.h"
+#include "reports/text/table.h"
 
 namespace napkin::reports {
 
@@ -12,6 +13,14 @@ namespace napkin::reports {
 
 /// Sentences about what a remedy gives up, and what it risks; may be empty.
 [[nodiscard]] std::string drawbacks_text(const planning::Remedy& remedy);
+
+/// "+$60", "free" or "price unknown".
+[[nodiscard]] std::string price_text(std::optional<double> extra_dollars, const Currency& currency);
+
+/// Each remedy with its price, its drawbacks, and its values of the first `objectives`.
+[[nodiscard]] Table remedies_table(const std::vector<const planning::Remedy*>& remedies,
+                                   std::vector<const ExpectationResult*> objectives,
+                                   const Currency& currency);
 
 [[nodiscard]] Json remedy_json(const planning::Remedy& remedy);
 

@@ -10,11 +10,11 @@
 
 #include "reports/bottleneck_text.h"
 #include "reports/cause_text.h"
-#include "reports/notice_text.h"
 #include "reports/planning/availability_findings.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/base/units.h"
 
 namespace napkin::reports {
@@ -33,10 +33,11 @@ std::string effort_text(const planning::SearchEffort& effort) {
                                     ? fmt::format("; {} of their time was steady, and is estimated",
                                                   percent(effort.skipped_seconds / effort.seconds))
                                     : "";
-  return fmt::format("The search tried {} {} in {} runs ({} events){}",
+  return fmt::format("The search tried {} {} in {} run{} ({} events){}",
                      effort.variants,
                      effort.variants == 1 ? "variant" : "variants",
                      grouped(effort.runs),
+                     effort.runs == 1 ? "" : "s",
                      grouped(effort.events),
                      estimated);
 }
@@ -120,21 +121,23 @@ std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice)
   return text;
 }
 
+std::string guess_clause(const planning::Guess& guess, const Currency& currency) {
+  const std::string fleet = guess.settings.empty()
+                                ? "today's fleet"
+                                : fmt::format("{}", fmt::join(guess.settings, " and "));
+  const std::string finding =
+      !guess.finding.empty() ? guess.finding
+                             : fmt::format("{} {} enough, at {} a month for machines and storage",
+                                           fleet,
+                                           guess.is_confirmed ? "is" : "may be",
+                                           money(guess.dollars, currency));
+  return finding + (!guess.runs.empty() ? " (in " + guess.runs + ")"
+                    : guess.has_run     ? ""
+                                        : " (by arithmetic)");
+}
+
 std::string guess_text(const std::optional<planning::Guess>& guess, const Currency& currency) {
-  if (!guess) {
-    return "";
-  }
-  return fmt::format("{}, {}: {}.",
-                     guess->is_confirmed ? "Confirmed" : "Unconfirmed",
-                     !guess->runs.empty() ? "in " + guess->runs
-                     : guess->has_run     ? "the best so far"
-                                          : "by arithmetic",
-                     !guess->finding.empty()
-                         ? guess->finding
-                         : fmt::format("{}{}, at {} a month for machines and storage",
-                                       guess->settings.empty() ? "today's fleet" : "",
-                                       fmt::join(guess->settings, ", "),
-                                       money(guess->dollars, currency)));
+  return guess ? "So far, " + guess_clause(*guess, currency) + "." : "";
 }
 
 Json guess_json(const std::optional<planning::Guess>& guess) {
@@ -149,17 +152,22 @@ Json guess_json(const std::optional<planning::Guess>& guess) {
                       {"settings", guess->settings}});
 }
 
-void add_notices(const Notices& notices, Findings& answer) {
-  for (const std::string& sentence : folded_notices(notices, "--json")) {
-    answer.note(printable(sentence));
-  }
+void answer_stopped(Findings& answer,
+                    const std::string& reason,
+                    const std::optional<planning::Guess>& best,
+                    const Currency& currency) {
+  std::string_view details = reason;
+  const std::string_view first = take_until(details, ". ");
+  answer.answer(Verdict::kInconclusive,
+                fmt::format("{}The search was {}.", best ? "" : "No result. ", first));
+  answer.say(guess_text(best, currency));
+  answer.note(details.empty() ? "" : std::string(details) + ".");
 }
 
-std::string stopped_text(const std::string& reason,
-                         const std::optional<planning::Guess>& best,
-                         const Currency& currency) {
-  return best ? fmt::format("{} The search was {}.", guess_text(best, currency), reason)
-              : fmt::format("No result: the search was {}.", reason);
+std::string settled_text(const std::vector<std::string>& settings) {
+  return settings.empty()
+             ? ""
+             : fmt::format("The runs began in the steady state: {}.", fmt::join(settings, ", "));
 }
 
 std::string money(double dollars, const Currency& currency) {
@@ -192,7 +200,9 @@ std::string misfit_text(const MachineMisfit& misfit) {
 }
 
 std::string survived_text(const std::string& question) {
-  return fmt::format("the loss of {}{}", is_among(question, "zone region") ? "a " : "", question);
+  std::string_view words = question;
+  return fmt::format(
+      "the loss of {}{}", is_among(take_until(words, " "), "zone region") ? "a " : "", question);
 }
 
 std::string conditions_text(const planning::Conditions& conditions) {
@@ -203,6 +213,16 @@ std::string conditions_text(const planning::Conditions& conditions) {
               ? ""
               : fmt::format(
                     "{} after {}", has_reserve ? " and" : "", survived_text(conditions.survive)));
+}
+
+std::string command_to_test(const planning::Conditions& conditions,
+                            const Invocation& asked,
+                            const std::vector<std::string>& settings,
+                            const std::vector<std::string>& settled) {
+  return !conditions.survive.empty()
+             ? asked.command("plan", settings, " --survive " + shell_word(conditions.survive))
+         : conditions.availability ? asked.command("plan", settings, " --availability")
+                                   : asked.command("check", joined(settings, settled));
 }
 
 Table bill_table(const planning::Bill& bill, const std::string& title) {

@@ -10,7 +10,7 @@
 #include "planning/runner.h"
 #include "planning/search/cost_search.h"
 #include "reports/files/json.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 #include "reports/text/table.h"
 
 namespace napkin::reports {
@@ -26,16 +26,23 @@ namespace napkin::reports {
 [[nodiscard]] std::string why_not_text(const planning::Shortfall& shortfall,
                                        bool with_advice = true);
 
-/// "Unconfirmed, by arithmetic: web.replicas=7, ...". Empty without a guess.
+/// "web is full at 970/s (by arithmetic)"
+[[nodiscard]] std::string guess_clause(const planning::Guess& guess, const Currency& currency);
+
+/// The same as a sentence. Empty without a guess.
 [[nodiscard]] std::string guess_text(const std::optional<planning::Guess>& guess,
                                      const Currency& currency);
 
 [[nodiscard]] Json guess_json(const std::optional<planning::Guess>& guess);
 
-/// The best answer so far, and "The search was stopped by ...". Without one: "No result: ...".
-[[nodiscard]] std::string stopped_text(const std::string& reason,
-                                       const std::optional<planning::Guess>& best = {},
-                                       const Currency& currency = {});
+/// The headline of a search that was stopped, and its best answer so far.
+void answer_stopped(Findings& answer,
+                    const std::string& reason,
+                    const std::optional<planning::Guess>& best = {},
+                    const Currency& currency = {});
+
+/// Names the overrides with which a run begins as those of a plan did. Empty if there are none.
+[[nodiscard]] std::string settled_text(const std::vector<std::string>& settings);
 
 /// "$1,234" or "1,135 EUR".
 [[nodiscard]] std::string money(double dollars, const Currency& currency);
@@ -53,6 +60,13 @@ namespace napkin::reports {
 
 /// " with a reserve of 20% and after the loss of a zone"; empty without conditions.
 [[nodiscard]] std::string conditions_text(const planning::Conditions& conditions);
+
+/// The command that tests these settings against the conditions of a search. `settled` has the
+/// steady state in which its runs began.
+[[nodiscard]] std::string command_to_test(const planning::Conditions& conditions,
+                                          const Invocation& asked,
+                                          const std::vector<std::string>& settings,
+                                          const std::vector<std::string>& settled = {});
 
 /// `title` stands above the first column.
 [[nodiscard]] Table bill_table(const planning::Bill& bill, const std::string& title);
@@ -88,8 +102,5 @@ using AnswerText = std::function<std::string(double answer)>;
                                   const AnswerText& text);
 
 [[nodiscard]] Json json_of(const planning::UncertainAnswer& uncertain);
-
-/// Adds the notices that matter, and counts the others.
-void add_notices(const Notices& notices, Findings& answer);
 
 }  // namespace napkin::reports

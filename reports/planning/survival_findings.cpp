@@ -9,11 +9,12 @@
 #include <fmt/ranges.h>
 
 #include "reports/event_text.h"
-#include "reports/planning/check_command.h"
+#include "reports/planning/plain_words.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
 
@@ -22,12 +23,7 @@ namespace napkin::reports {
 namespace {
 
 using planning::Survival;
-
-Table::Cell verdict_cell(Verdict verdict) {
-  return verdict == Verdict::kMet      ? Table::Cell{"yes", Colour::kGreen}
-         : verdict == Verdict::kMissed ? Table::Cell{"NO", Colour::kRed}
-                                       : Table::Cell{"inconclusive", Colour::kYellow};
-}
+using Shown = Findings::Shown;
 
 bool has_script_error(const Survival& one) {
   return !one.shortfall.script_error.empty();
@@ -67,14 +63,38 @@ std::string rule_text(const Survival& one) {
                         percent(two_digits(outage.allowed))));
 }
 
+/// The cases of a first screen: one for all that have the same role and the same outcome. Of those
+/// it is the one with the worst outage.
+std::vector<const Survival*> typical_cases(const std::vector<Survival>& cases) {
+  const auto harm = [](const Survival& one) {
+    return one.outage.has_end() ? to_seconds(one.outage.length) : one.outage.unanswered;
+  };
+  std::vector<const Survival*> typical;
+  for (const Survival& one : cases) {
+    const auto same = std::ranges::find_if(typical, [&one](const Survival* other) {
+      return other->verdict == one.verdict && other->outage.has_end() == one.outage.has_end() &&
+             lost_parts_words(other->failure.text()) == lost_parts_words(one.failure.text());
+    });
+    if (same == typical.end()) {
+      typical.push_back(&one);
+    } else if (harm(one) > harm(**same)) {
+      *same = &one;
+    }
+  }
+  return typical;
+}
+
 /// The cause of the first "no" or endless outage of each group.
 void add_causes(const std::vector<Survival>& cases, Findings& answer) {
+  constexpr std::size_t kCausesMax = 3;
   std::set<std::string> groups;
-  for (const Survival& one : cases) {
+  for (const Survival* const typical : typical_cases(cases)) {
+    const Survival& one = *typical;
     if ((one.verdict == Verdict::kMissed || one.outage.is_lasting || one.outage.lacks_effort) &&
         !one.fails_anyway && one.load_share == 1 && groups.insert(one.failure.group).second) {
-      answer.say(rule_text(one));
-      answer.say(one.outage.lacks_effort ? "" : why_not_text(one.shortfall));
+      const std::string cause = one.outage.lacks_effort ? "" : why_not_text(one.shortfall);
+      answer.say(cause, groups.size() <= kCausesMax ? Shown::kEverywhere : Shown::kInDetail);
+      answer.say(rule_text(one), cause.empty() ? Shown::kEverywhere : Shown::kInDetail);
     }
   }
   for (const Survival& one : cases) {
@@ -89,13 +109,9 @@ void add_causes(const std::vector<Survival>& cases, Findings& answer) {
     return one.verdict == Verdict::kInconclusive && one.decisive.empty() && !one.fails_anyway &&
            one.load_share == 1 && (one.outage.lacks_effort || one.shortfall.unmet);
   };
-  answer.say(std::ranges::any_of(cases, needs_runs)
-                 ? "A larger --effort would decide the inconclusive cases."
-                 : "");
-  answer.say(find_in(cases, Verdict::kMissed, &Survival::verdict) == nullptr ||
-                     std::ranges::any_of(cases, has_script_error)
-                 ? ""
-                 : "With --fix, plan searches for changes and tests them.");
+  answer.caveat(std::ranges::any_of(cases, needs_runs)
+                    ? "A larger --effort would decide the inconclusive cases."
+                    : "");
 }
 
 std::string reason_of(const Survival& one) {
@@ -144,47 +160,49 @@ std::string requests_text(double requests) {
   return grouped(static_cast<std::uint64_t>(std::ceil(requests)));
 }
 
-bool has_end(const planning::Outage& outage) {
-  return !outage.is_lasting && !outage.has_no_end;
-}
-
 bool has_slow_requests(const Survival& one) {
-  return has_end(one.outage) && one.outage.slow > 0;
+  return one.outage.has_end() && one.outage.slow > 0;
 }
 
-Table table_of(const std::vector<Survival>& survivals) {
-  const bool shows_slow = std::ranges::any_of(survivals, has_slow_requests);
-  Table table({{"If this dies", Table::Align::kLeft, 12},
-               {"survives", Table::Align::kLeft},
+/// A role, unless another of these cases has it too.
+std::string name_among(const std::vector<const Survival*>& cases, const Survival& one) {
+  const std::string role = lost_parts_words(one.failure.text());
+  const auto has_role = [&role](const Survival* other) {
+    return lost_parts_words(other->failure.text()) == role;
+  };
+  return std::ranges::count_if(cases, has_role) > 1 ? one.failure.text() : role;
+}
+
+Table table_of(const std::vector<const Survival*>& cases, bool has_addresses) {
+  const bool shows_slow =
+      std::ranges::any_of(cases, [](const Survival* one) { return has_slow_requests(*one); });
+  Table table({{""},
+               {"loss", Table::Align::kLeft, 12},
                {"outage", Table::Align::kRight},
                {shows_slow ? "harmed" : "failed", Table::Align::kRight},
                {"afterwards", Table::Align::kLeft, 16}});
-  for (const Survival& one : survivals) {
-    const planning::Outage& outage = one.outage;
-    if (has_script_error(one)) {
-      table.add_row({{printable(one.failure.text())},
-                     verdict_cell(one.verdict),
-                     {"-"},
-                     {"-"},
-                     {"a script fails"}});
-      continue;
-    }
-    table.add_row({{printable(one.failure.text())},
-                   verdict_cell(one.verdict),
-                   {has_end(outage)       ? length_text(outage.length)
-                    : outage.lacks_effort ? "unknown"
-                                          : "no end"},
-                   {has_end(outage) ? requests_text(outage.failed + outage.slow) : "-"},
-                   {printable(reason_of(one))}});
+  for (const Survival* const one : cases) {
+    const planning::Outage& outage = one->outage;
+    const bool has_error = has_script_error(*one);
+    table.add_row(
+        {mark_cell(one->verdict),
+         {printable(has_addresses ? one->failure.text() : name_among(cases, *one))},
+         {has_error             ? "-"
+          : outage.has_end()    ? length_text(outage.length)
+          : outage.lacks_effort ? "unknown"
+                                : "no end"},
+         {outage.has_end() && !has_error ? requests_text(outage.failed + outage.slow) : "-"},
+         {has_error ? "a script fails" : printable(reason_of(*one))}});
   }
   return table;
 }
 
-/// The case with the longest outage that is long, and survived; null if there is none.
+/// The survived case with the longest outage; null if no request suffers in any.
 const Survival* longest_outage(const std::vector<Survival>& cases) {
   const Survival* longest = nullptr;
   for (const Survival& one : cases) {
-    if (one.verdict == Verdict::kMet && one.outage.is_long() &&
+    if (one.verdict == Verdict::kMet && one.outage.has_end() &&
+        one.outage.failed + one.outage.slow > 0 &&
         (longest == nullptr || one.outage.length > longest->outage.length)) {
       longest = &one;
     }
@@ -192,91 +210,89 @@ const Survival* longest_outage(const std::vector<Survival>& cases) {
   return longest;
 }
 
-/// "Survives any 1 of web: ...".
-std::string survival_headline(const planning::SurvivalReport& report) {
-  const auto count = [&report](Verdict verdict) {
-    return std::ranges::count(report.cases, verdict, &Survival::verdict);
-  };
-  std::string_view words = report.question;
-  const std::string question =
-      fmt::format("the loss of {}{}",
-                  is_among(take_until(words, " "), "zone region") ? "a " : "",
-                  report.question);
-  if (!report.stop_reason.empty()) {
-    const std::string so_far = fmt::format(
-        "{} of {} cases were judged", report.cases.size(), report.cases.size() + report.unjudged);
-    return count(Verdict::kMissed) > 0 && report.slice.empty()
-               ? fmt::format("Does not survive {}. Only {}, because the search was {}.",
-                             question,
-                             so_far,
-                             report.stop_reason)
-               : stopped_text(report.stop_reason, report.best_so_far) +
-                     (report.cases.empty() ? "" : " " + so_far + ".");
+/// "the loss of a server of web or the primary of db"
+std::string losses_text(const planning::SurvivalReport& report, Verdict verdict) {
+  constexpr std::size_t kNamedMax = 3;
+  const std::vector<const Survival*> typical = typical_cases(report.cases);
+  std::vector<std::string> names;
+  for (const Survival* const one : typical) {
+    if (one->verdict == verdict) {
+      names.push_back(name_among(typical, *one));
+    }
   }
-  if (report.without_failure) {
-    return fmt::format("The design fails even without any loss, so mend that first: {}.",
-                       trouble_text(*report.without_failure));
-  }
-  if (const auto failed = std::ranges::count_if(report.cases, has_script_error); failed > 0) {
-    return fmt::format(
-        "A script fails after {}, in {} of {} cases.", question, failed, report.cases.size());
-  }
-  const std::int64_t met = count(Verdict::kMet);
-  const std::int64_t open = count(Verdict::kInconclusive);
-  const auto all = static_cast<std::int64_t>(report.cases.size());
-  if (const Survival* const slow = longest_outage(report.cases);
-      slow != nullptr && met == all && report.slice.empty()) {
-    return fmt::format("Survives {}, but only after an outage of {} if {} {}.",
-                       question,
-                       length_text(slow->outage.length),
-                       slow->failure.text(),
-                       planning::is_silent(slow->experiment) ? "falls silent" : "dies");
-  }
-  const std::string cases = report.samples.empty() ? "cases" : "sampled cases";
-  const std::string counts = met == all && all != 1 ? fmt::format("all {} {}", all, cases)
-                                                    : fmt::format("{} of {} {}", met, all, cases);
-  const std::string answer =
-      !report.slice.empty() ? fmt::format("Unconfirmed, on {} of the system, for", report.slice)
-      : met == all          ? "Survives"
-      : met + open == all   ? "May or may not survive"
-                            : "Does not survive";
-  return fmt::format("{} {}: {} {}{}.",
-                     answer,
-                     question,
-                     counts,
-                     met == all ? "meet the objectives afterwards"
-                     : report.cases.front().failure.outage_max == Duration::max()
-                         ? "recover"
-                         : "recover in time",
-                     open > 0 ? fmt::format(", {} are inconclusive", open) : "");
+  return names.size() > kNamedMax || names.empty()
+             ? fmt::format("{}, in {} of {} cases",
+                           survived_text(report.question),
+                           std::ranges::count(report.cases, verdict, &Survival::verdict),
+                           report.cases.size())
+             : "the loss of " + listed(names, "or of");
 }
 
-/// The worst outage of the cases that meet the objectives; empty if no request suffers.
-std::string outage_text(const std::vector<Survival>& cases) {
-  const auto harm = [](const Survival& one) {
-    return one.verdict == Verdict::kMet
-               ? std::pair(one.outage.has_no_end, one.outage.failed + one.outage.slow)
-               : std::pair(false, 0.0);
-  };
-  const auto worst = std::ranges::max_element(cases, {}, harm);
-  if (worst == cases.end() || harm(*worst).second == 0) {
-    return "";
+void answer_survival(const planning::SurvivalReport& report, Findings& answer) {
+  const Verdict verdict = report.verdict();
+  const auto errors = std::ranges::count_if(report.cases, has_script_error);
+  const bool has_miss = find_in(report.cases, Verdict::kMissed, &Survival::verdict) != nullptr;
+  if (!report.stop_reason.empty() && !(has_miss && report.slice.empty())) {
+    answer_stopped(answer, report.stop_reason, report.best_so_far);
+  } else if (report.without_failure) {
+    answer.answer(verdict,
+                  fmt::format("The design fails even without any loss, so mend that first: {}.",
+                              harm_clause(*report.without_failure)));
+    answer.say(why_not_text(*report.without_failure));
+  } else if (errors > 0) {
+    answer.answer(verdict,
+                  fmt::format("A script fails after {}, in {} of {} cases.",
+                              survived_text(report.question),
+                              errors,
+                              report.cases.size()));
+  } else if (std::ranges::all_of(
+                 report.cases, [](const Survival& one) { return one.verdict == Verdict::kMet; })) {
+    const Survival* const worst = longest_outage(report.cases);
+    answer.answer(verdict,
+                  fmt::format("{} survives {}{}.",
+                              report.slice.empty() ? "The design" : "A slice of " + report.slice,
+                              survived_text(report.question),
+                              worst == nullptr
+                                  ? ""
+                                  : fmt::format(", {} an outage of up to {}",
+                                                worst->outage.is_long() ? "but only after" : "with",
+                                                length_text(worst->outage.length))));
+  } else {
+    answer.answer(
+        verdict,
+        fmt::format("{} {} survive {}.",
+                    report.slice.empty() ? "The design" : "A slice of " + report.slice,
+                    has_miss ? "does not" : "may not",
+                    losses_text(report, has_miss ? Verdict::kMissed : Verdict::kInconclusive)));
   }
-  const planning::Outage& outage = worst->outage;
-  if (outage.has_no_end) {
-    return fmt::format(
+  if (!report.stop_reason.empty() && !report.cases.empty()) {
+    answer.caveat(fmt::format("Only {} of {} cases were judged, because the search was {}.",
+                              report.cases.size(),
+                              report.cases.size() + report.unjudged,
+                              report.stop_reason));
+  }
+}
+
+/// What users notice of the losses that the design survives.
+void add_outages(const planning::SurvivalReport& report, Findings& answer) {
+  const auto lasting = std::ranges::find_if(report.cases, [](const Survival& one) {
+    return one.verdict == Verdict::kMet && one.outage.has_no_end;
+  });
+  if (lasting != report.cases.end()) {
+    answer.say(fmt::format(
         "Without {}, {} of {} requests stay far slower than before, which the objectives allow.",
-        worst->failure.text(),
-        percent(two_digits(outage.still_harmed)),
-        outage.harmed_operation);
+        lost_parts_words(lasting->failure.text()),
+        percent(two_digits(lasting->outage.still_harmed)),
+        lasting->outage.harmed_operation));
   }
-  return fmt::format(
-      "Of the losses that it survives, that of {} is the worst: an outage of {}, with {} failed{} "
-      "requests.",
-      worst->failure.text(),
-      length_text(outage.length),
-      requests_text(outage.failed),
-      outage.slow > 0 ? fmt::format(" and {} slow", requests_text(outage.slow)) : "");
+  if (const Survival* const slow = longest_outage(report.cases);
+      slow != nullptr && slow->outage.is_long()) {
+    answer.say(why_not_text(slow->shortfall));
+    answer.caveat(
+        slow->failure.outage_max == Duration::max()
+            ? fmt::format("To accept no such outage, ask for \"{} within 30s\".", report.question)
+            : "");
+  }
 }
 
 /// Names the cases that had only trials at a lower load; empty if there are none.
@@ -319,21 +335,37 @@ std::string runs_text(const std::vector<Survival>& cases) {
 
 }  // namespace
 
-Findings findings_of(const planning::SurvivalReport& report) {
+Findings findings_of(const planning::SurvivalReport& report, const Invocation& asked) {
   Findings answer;
-  answer.say(survival_headline(report));
-  const bool is_told = report.verdict() == Verdict::kMet && longest_outage(report.cases) != nullptr;
-  answer.say(is_told ? "" : outage_text(report.cases));
-  if (const Survival* const slow = longest_outage(report.cases)) {
-    answer.say(why_not_text(slow->shortfall));
-    answer.say(
-        slow->failure.outage_max == Duration::max()
-            ? fmt::format("To accept no such outage, ask for \"{} within 30s\".", report.question)
-            : "");
-  }
-  answer.say(report.without_failure ? why_not_text(*report.without_failure) : "");
+  answer_survival(report, answer);
+  add_outages(report, answer);
   add_causes(report.cases, answer);
-  answer.add(table_of(report.cases));
+  answer.add(table_of(typical_cases(report.cases), false), Shown::kInBrief);
+  answer.add(table_of(collected(report.cases, [](const Survival& one) { return &one; }), true),
+             Shown::kInDetail);
+  const auto fails_in_silence = [](const Survival& one) {
+    return one.verdict == Verdict::kMissed && planning::is_silent(one.experiment) &&
+           !one.fails_anyway;
+  };
+  answer.caveat(
+      std::ranges::any_of(report.cases, fails_in_silence)
+          ? "\"Silent\" means a power failure. A server that refuses connections, as after "
+            "kill, may do less harm."
+          : "");
+  const bool is_scaled =
+      std::ranges::any_of(report.cases, [](const Survival& one) { return one.load_share < 1; });
+  answer.label("Basis",
+               is_scaled ? "the milder losses ran at a lower load, so their figures are estimates"
+               : report.samples.empty()
+                   ? ""
+                   : "a sample of the instances, with the busiest one and every role");
+  if (report.verdict() == Verdict::kMissed &&
+      !std::ranges::any_of(report.cases, has_script_error)) {
+    answer.next(
+        report.without_failure
+            ? asked.command("why")
+            : asked.command("plan", {}, " --survive " + shell_word(report.question) + " --fix"));
+  }
   if (std::ranges::any_of(report.cases, has_slow_requests)) {
     answer.note(
         "Harmed requests fail or are slow: they take over five times the p99 without the fault, "
@@ -355,56 +387,6 @@ Findings findings_of(const planning::SurvivalReport& report) {
       effort_text(report.effort)));
   answer.note(settled_text(report.settled));
   return answer;
-}
-
-Json json_of(const planning::SurvivalReport& report) {
-  const Json::Array cases = collected(report.cases, [](const Survival& one) -> Json {
-    const planning::Outage& outage = one.outage;
-    return Json::Object{
-        {"cause",
-         one.verdict == Verdict::kMissed || outage.is_long() ? why_not_text(one.shortfall) : ""},
-        {"depends_on", one.decisive},
-        {"down_seconds", to_seconds(outage.down)},
-        {"failed_requests", outage.is_lasting ? Json() : Json(outage.failed)},
-        {"outage_seconds", !has_end(outage) ? Json() : Json(to_seconds(outage.length))},
-        {"slow_requests", has_end(outage) ? Json(outage.slow) : Json()},
-        {"extrapolated_seconds", to_seconds(outage.drains_in)},
-        {"fails_anyway", one.fails_anyway},
-        {"runs", std::uint64_t{one.runs}},
-        {"same_as", one.same_as},
-        {"still_harmed", outage.still_harmed},
-        {"failed", one.failed},
-        {"warnings", one.notices.only(&Notice::is_warning).texts()},
-        {"kills", one.failure.addresses},
-        {"load_share", one.load_share},
-        {"manner", planning::is_silent(one.experiment) ? "silent" : "refuses"},
-        {"setting", one.experiment.as_change().text()},
-        {"missed", trouble_text(one.shortfall)},
-        {"service_returns", one.outage.is_known ? Json(!one.outage.is_lasting) : Json()},
-        {"verdict", to_string(one.verdict)}};
-  });
-  const Json::Array samples = collected(report.samples, [](const InstanceSample& one) -> Json {
-    return Json::Object{
-        {"all", std::uint64_t{one.all}}, {"chosen", std::uint64_t{one.chosen}}, {"name", one.name}};
-  });
-  return versioned(
-      {{"best_so_far", guess_json(report.best_so_far)},
-       {"cases", cases},
-       {"settled", report.settled},
-       {"complete", report.stop_reason.empty()},
-       {"incomplete_reason", report.stop_reason},
-       {"samples", samples},
-       {"without_failure", report.without_failure ? trouble_text(*report.without_failure) : ""},
-       {"verdict", to_string(report.verdict())}},
-      "survive",
-      {{"down_seconds", "s"},
-       {"extrapolated_seconds", "s"},
-       {"failed", "ratio"},
-       {"failed_requests", "requests"},
-       {"load_share", "ratio"},
-       {"outage_seconds", "s"},
-       {"slow_requests", "requests"},
-       {"still_harmed", "ratio"}});
 }
 
 }  // namespace napkin::reports

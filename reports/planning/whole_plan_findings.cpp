@@ -11,11 +11,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/html/system_picture.h"
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/month_charts.h"
+#include "reports/planning/plain_words.h"
 #include "reports/planning/plan_basis.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/plan_decision.h"
+#include "reports/planning/plan_reasons.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -27,9 +30,10 @@ namespace {
 
 using planning::PlanStep;
 using planning::WholePlan;
+using Shown = Findings::Shown;
 
 void add_months(const WholePlan& plan, Findings& answer) {
-  Table table({{"Month", Table::Align::kLeft},
+  Table table({{"month", Table::Align::kLeft},
                {"peak", Table::Align::kRight},
                {"needed", Table::Align::kRight},
                {"confirmed", Table::Align::kRight},
@@ -52,7 +56,7 @@ void add_months(const WholePlan& plan, Findings& answer) {
           : step->reason ? "purchase"
                          : "release"}});
   }
-  answer.begin_section("Load and capacity by month");
+  answer.begin_section("Load and capacity by month", Shown::kInDocuments);
   answer.add(std::vector{load_chart(plan)});
   answer.add(std::move(table), Findings::Shown::kInDocuments);
   answer.note(
@@ -62,20 +66,26 @@ void add_months(const WholePlan& plan, Findings& answer) {
 }
 
 void add_outlook(const WholePlan& plan, Findings& answer) {
-  Table table({{"Resource of today's fleet", Table::Align::kLeft, 16},
+  static constexpr std::string_view kReliefs[] = {"yes", "if its data is split", "no"};
+  Table table({{"resource", Table::Align::kLeft, 16},
                {"used today", Table::Align::kRight},
                {"full in", Table::Align::kLeft},
-               {"by", Table::Align::kLeft}});
+               {"more servers help", Table::Align::kLeft}});
   for (const planning::ResourceOutlook& resource : plan.resources) {
-    table.add_row({{printable(resource.name)},
+    table.add_row({{printable(resource_words(resource.name))},
                    {fmt::format("{:.0f}%", 100 * resource.level)},
-                   {resource.full_in ? plan.keys.date_of(*resource.full_in) : "later"},
-                   {resource.is_data ? "arithmetic" : "extrapolation"}});
+                   {resource.full_in ? plan.keys.month_name(*resource.full_in)
+                                     : "after " + plan.keys.month_name(plan.keys.months)},
+                   {std::string(kReliefs[static_cast<std::size_t>(resource.relief)])}});
   }
+  answer.begin_section("What runs out without a purchase");
   answer.add(std::move(table));
   answer.note(
-      "These months are unconfirmed. They assume no purchase, no reserve, no fault, and a use that "
-      "grows in proportion to the load.");
+      "These months are estimates. They assume no reserve, no fault, and a use that grows in "
+      "proportion to the load. A system gets slow before it is full, so a purchase comes earlier.");
+  for (const planning::ResourceCourse& course : plan.courses) {
+    answer.add(std::vector{resource_chart(plan, course)});
+  }
 }
 
 std::string resharding_sentence(const WholePlan& plan,
@@ -88,63 +98,64 @@ std::string resharding_sentence(const WholePlan& plan,
       move.from,
       move.to,
       when_needed(plan, step),
-      seconds ? fmt::format("It copies {} ({} of the data) at {}/s, which takes {} by arithmetic; "
-                            "no run confirms that.",
+      seconds ? fmt::format("It copies {} ({} of the data) at {}/s, which takes an estimated {}.",
                             planning::amount(move.moved_bytes.value_or(0), "B"),
                             whole_percent(move.moved_share),
                             planning::amount(move.bytes_per_second, "B"),
                             rough_time(*seconds))
-              : "Its duration is unknown, because planning.data has no size for it.");
+              : "Its duration is unknown, because the plan lacks the size of that data.");
 }
 
 void add_purchases(const WholePlan& plan, Findings& answer) {
-  Table table({{"When", Table::Align::kLeft},
+  Table table({{"when", Table::Align::kLeft},
                {"change", Table::Align::kLeft, 20},
                {"a month", Table::Align::kRight},
                {"enough through", Table::Align::kLeft}});
   std::vector<std::string> reshardings;
-  for (const PlanStep& one : plan.steps) {
-    const PlanStep* const step = &one;
-    const std::string sign = step->extra_dollars < 0 ? "-" : "+";
-    for (std::size_t index = 0; index < step->changes.size(); ++index) {
-      const planning::StepChange& change = step->changes[index];
-      const bool is_first = index == 0;
-      table.add_row({{is_first ? when_needed(plan, *step) : ""},
-                     {printable(changes_text({change}))},
-                     {is_first ? sign + money(std::abs(step->extra_dollars), plan.currency) : ""},
-                     {is_first ? plan.keys.date_of(step->last_month) : ""}});
-    }
-    if (!step->reason) {
+  std::size_t rows = 0;
+  for (const PlanStep& step : plan.steps) {
+    if (step.changes.empty()) {
       continue;
     }
-    table.add_note(printable(fmt::format(
-        "Without it, at {}: {}.",
-        load_text_of(plan, plan.demand[static_cast<std::size_t>(step->first_month)].needed),
-        limit_text(*step->reason))));
-    for (const planning::Resharding& move : step->reshardings) {
-      reshardings.push_back(resharding_sentence(plan, *step, move));
+    table.add_row({{when_needed(plan, step)},
+                   {printable(step.hardware.empty() ? changes_text(step.changes)
+                                                    : hardware_text(step.hardware))},
+                   {(step.extra_dollars < 0 ? "-" : "+") +
+                    money(std::abs(step.extra_dollars), plan.currency)},
+                   {plan.keys.month_name(step.last_month)}});
+    if (!step.reason) {
+      ++rows;
+      continue;
+    }
+    // The summary has the reason for the first purchase.
+    if (rows++ > 0) {
+      const std::int64_t order =
+          std::max<std::int64_t>(step.first_month - plan.keys.lead_months, 0);
+      table.add_note(printable(fmt::format(
+          "Without it, {}.{}",
+          limit_in_words(plan, *step.reason, step.without_it ? &*step.without_it : nullptr),
+          plan.keys.lead_months == 0 ? ""
+          : order == 0               ? " Order now."
+                                     : " Order before " + plan.keys.month_name(order) + ".")));
+    }
+    for (const planning::Resharding& move : step.reshardings) {
+      reshardings.push_back(resharding_sentence(plan, step, move));
     }
   }
-  answer.begin_section("Purchases");
-  const std::int64_t last = plan.steps.back().last_month;
-  answer.say(!table.empty()             ? ""
-             : last == plan.keys.months ? "None."
-                                        : fmt::format("None through {}.", plan.keys.date_of(last)));
+  if (rows > 0) {
+    answer.begin_section("Purchases",
+                         rows > 1 || !reshardings.empty() ? Shown::kEverywhere : Shown::kInDetail);
+  }
   answer.add(std::move(table));
   for (const std::string& sentence : reshardings) {
     answer.say(sentence);
   }
-  for (const planning::ResourceCourse& course : plan.courses) {
-    answer.add(std::vector{resource_chart(plan, course)});
-  }
 }
 
 void add_bills(const WholePlan& plan, Findings& answer) {
-  const std::string last = plan.keys.date_of(std::ssize(plan.bills) - 1);
-  answer.begin_section("The bill");
-  answer.say(plan.dead_end ? cost_sentence(plan) : "");
-  answer.add(std::vector{cost_chart(plan)});
-  answer.add(bill_table(plan.bills.front(), "Today"), Findings::Shown::kInDocuments);
+  const std::string last = plan.keys.month_name(std::ssize(plan.bills) - 1);
+  answer.begin_section("The lines of the bill", Shown::kInDetail);
+  answer.add(bill_table(plan.bills.front(), "Today"), Shown::kInDocuments);
   if (plan.bills.size() > 1) {
     answer.add(bill_table(plan.bills.back(), "In " + last));
   }
@@ -157,7 +168,7 @@ void add_bills(const WholePlan& plan, Findings& answer) {
 
 void add_latencies(const WholePlan& plan, Findings& answer) {
   const PlanStep& last = plan.steps.back();
-  answer.begin_section("Latency over load");
+  answer.begin_section("Latency over load", Shown::kInDetail);
   answer.say(fmt::format("These runs have the fleet of {}, without a fault.",
                          plan.keys.date_of(last.last_month)));
   answer.add(
@@ -177,18 +188,15 @@ void add_unfinished_decision(const WholePlan& plan, Findings& answer) {
   const std::int64_t last = plan.steps.empty() ? -1 : plan.steps.back().last_month;
   if (last == plan.keys.months || plan.dead_end) {
     add_decision(plan, answer);
-    answer.say(fmt::format(
-        "The work was {}, so {}.",
-        plan.stop_reason,
-        plan.is_decided ? "some details below are missing" : "this plan is incomplete"));
+    answer.caveat(
+        fmt::format("The work was {}, so {}.",
+                    plan.stop_reason,
+                    plan.is_decided ? "some details below are missing" : "this plan is incomplete"),
+        true);
+    answer.qualify(plan.is_decided ? "" : "this plan is incomplete");
     return;
   }
-  if (const std::optional<planning::Guess>& best = plan.best_so_far) {
-    answer.say(fmt::format("This plan is unfinished. The busiest month probably needs {}{}.",
-                           best->settings.empty() ? "no purchase" : "",
-                           fmt::join(best->settings, " and ")));
-  }
-  answer.say(stopped_text(plan.stop_reason, plan.best_so_far, plan.currency));
+  answer_stopped(answer, plan.stop_reason, plan.best_so_far, plan.currency);
   if (!plan.steps.empty()) {
     add_decision(plan, answer);
   } else if (plan.finding_so_far) {
@@ -200,7 +208,7 @@ void add_faults(const WholePlan& plan, Findings& answer) {
   if (plan.availability.empty()) {
     return;
   }
-  answer.begin_section("Faults and their cost");
+  answer.begin_section("Faults and their cost", Shown::kInDetail);
   const auto fleet = [&plan](const PlanStep& step) {
     return "With the fleet and the load of " + plan.keys.date_of(step.last_month);
   };
@@ -222,24 +230,32 @@ const PlanStep* step_in(const WholePlan& plan, std::int64_t month) {
   return found == plan.steps.end() ? nullptr : &*found;
 }
 
-Findings findings_of(const WholePlan& plan, const std::string& command) {
+Findings findings_of(const WholePlan& plan, const Invocation& asked, const std::string& command) {
   Findings answer;
   (plan.stop_reason.empty() ? add_decision : add_unfinished_decision)(plan, answer);
   if (plan.today) {
     answer.add(html::picture_of(html::view_of(*plan.today)));
-    answer.note(plan.name + " at today's peak, with today's fleet.", Findings::Shown::kInDocuments);
+    answer.note(plan.name + " at today's peak, with today's servers.", Shown::kInDocuments);
   }
-  if (!plan.steps.empty()) {
-    add_purchases(plan, answer);
-  }
-  if (!plan.bills.empty()) {
-    add_bills(plan, answer);
+  add_purchases(plan, answer);
+  if (plan.today) {
+    add_outlook(plan, answer);
   }
   if (plan.today || !plan.steps.empty()) {
     add_months(plan, answer);
   }
-  if (plan.today) {
-    add_outlook(plan, answer);
+  if (!plan.bills.empty()) {
+    answer.begin_section("The bill", Shown::kInDocuments);
+    answer.say(plan.dead_end ? cost_sentence(plan) : "");
+    answer.add(std::vector{cost_chart(plan)});
+  }
+  answer.begin_section(
+      "Appendix for engineers",
+      plan.steps.empty() && !plan.dead_end ? Shown::kInDocuments : Shown::kInDetail);
+  add_grounds(plan, answer);
+  answer.place_caveats();
+  if (!plan.bills.empty()) {
+    add_bills(plan, answer);
   }
   if (!plan.curve.empty()) {
     add_latencies(plan, answer);
@@ -248,9 +264,16 @@ Findings findings_of(const WholePlan& plan, const std::string& command) {
   if (plan.today) {
     add_assumptions(plan, answer);
   }
-  answer.begin_section("To repeat this plan");
-  answer.add_command(command);
+  answer.begin_section("The method", Shown::kInDetail);
+  answer.add_verbatim(command, Shown::kInDocuments);
   answer.note(effort_text(plan.effort) + ".");
+  if (plan.dead_end && plan.dead_end->month == 0) {
+    answer.next(asked.command(
+        "plan",
+        {},
+        " --fix" + (plan.keys.survive ? " --survive " + shell_word(*plan.keys.survive) : "") +
+            (plan.keys.reserve > 0 ? " --reserve " + whole_or_exact(plan.keys.reserve) : "")));
+  }
   return answer;
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "planning/growth/whole_plan.h"
-#include "reports/planning/findings.h"
+#include "reports/findings.h"
 
 namespace napkin::reports {
 
@@ -13,6 +13,8 @@ namespace napkin::reports {
                                                 std::int64_t month);
 
 /// The document of a plan. It begins with the decision. `command` repeats it.
-[[nodiscard]] Findings findings_of(const planning::WholePlan& plan, const std::string& command);
+[[nodiscard]] Findings findings_of(const planning::WholePlan& plan,
+                                   const Invocation& asked,
+                                   const std::string& command);
 
 }  // namespace napkin::reports

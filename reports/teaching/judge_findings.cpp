@@ -86,8 +86,8 @@ std::string round_lines(const JudgedAnswer& answer,
                                                 round.is_outage ? "outages" : "losses")
                                   : "";
     text = head + share + "\n" + indented(cause, options.width);
-    if (const auto story = round_story(round);
-        !story.empty() && &round == first_open_round(verdict)) {
+    if (const auto story = round_story(verdict, round);
+        !story.empty() && (options.details || &round == first_open_round(verdict))) {
       text += indented(fmt::format("{}", fmt::join(story, " ")), options.width);
     }
   }
@@ -142,7 +142,7 @@ Json round_json(const JudgedAnswer& answer,
       {"title", round.title},
       {"verdict", to_string(round.verdict)},
       {"text", round_text(verdict, round)},
-      {"story", round_story(round)},
+      {"story", round_story(verdict, round)},
       {"lines", collected(replay_lines(verdict, round), round_line_json)},
       {"real_loads",
        collected(round.loads,
@@ -185,27 +185,27 @@ std::vector<std::string> open_rounds(const DesignVerdict& verdict) {
 
 }  // namespace
 
-std::string judge_text(const JudgedAnswer& answer, const SummaryOptions& options) {
-  const DesignVerdict& verdict = answer.verdict.value();
-  const std::string_view word = to_string(verdict.verdict());
-  const std::string headline = fmt::format("{}: {} of {} {} passed, with seed {}.",
-                                           verdict.question->name,
-                                           verdict.passed(),
-                                           verdict.rounds.size(),
-                                           verdict.rounds.size() == 1 ? "round" : "rounds",
-                                           verdict.seed);
-  std::string text = coloured(upper_case(word), colour_of(word), options.colour) + "  " +
-                     wrap(printable(headline), options.width, 0, word.size() + 2) + "\n\n";
-  text += grade_line(verdict, options);
+Findings findings_of(const JudgedAnswer& judged, const SummaryOptions& options) {
+  const DesignVerdict& verdict = judged.verdict.value();
+  Findings answer;
+  answer.answer(verdict.verdict(),
+                fmt::format("{}: {} of {} {} passed.",
+                            verdict.question->name,
+                            verdict.passed(),
+                            verdict.rounds.size(),
+                            verdict.rounds.size() == 1 ? "round" : "rounds"));
+  std::string text = grade_line(verdict, options);
   for (const JudgedRound& round : verdict.rounds) {
-    text += round_lines(answer, verdict, round, options);
+    text += round_lines(judged, verdict, round, options);
   }
+  text.pop_back();
+  answer.add_lines({text});
   if (verdict.rounds.front().result && verdict.rounds.size() == 1) {
     const RunResult result = result_of_round(verdict, verdict.rounds.front());
-    text += "\n" + objectives_table(result, result.expectations.size())
-                       .render({.width = options.width, .indent = 2, .colour = options.colour});
+    answer.add(objectives_table(result, result.expectations.size()));
   }
-  return options.ascii ? drawn_in_ascii(text) : text;
+  answer.note(fmt::format("The rounds ran with seed {}.", verdict.seed));
+  return answer;
 }
 
 Json judge_json(const JudgedAnswer& answer) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "reports/files/json.h"
+#include "reports/findings.h"
 #include "reports/terminal/terminal_summary.h"
 #include "teaching/judge/judge.h"
 
@@ -22,7 +23,7 @@ struct JudgedAnswer {
 };
 
 /// Each round with its cause. Requires: the answer has a verdict.
-[[nodiscard]] std::string judge_text(const JudgedAnswer& answer, const SummaryOptions& options);
+[[nodiscard]] Findings findings_of(const JudgedAnswer& judged, const SummaryOptions& options);
 
 [[nodiscard]] Json judge_json(const JudgedAnswer& answer);
 

@@ -9,6 +9,7 @@
 #include "planning/judgement.h"
 #include "reports/answer.h"
 #include "reports/bottleneck_text.h"
+#include "reports/cause_text.h"
 #include "reports/event_text.h"
 #include "reports/teaching/real_size_text.h"
 #include "reports/teaching/step_hints.h"
@@ -16,6 +17,7 @@
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
@@ -150,6 +152,41 @@ std::string undecided_text(const ExpectationResult& objective) {
                      objective.reason);
 }
 
+/// A change of the judge's own load is the test, and no cause.
+std::string design_cause_text(const JudgedRound& round) {
+  const RunResult& result = *round.result;
+  const Cause* const traced =
+      find_in(result.causes, std::optional(round.objective), &Cause::objective);
+  if (traced == nullptr || !traced->event || traced->event->name != "set") {
+    return short_cause_text(result, round.objective);
+  }
+  Cause cause = *traced;
+  cause.event.reset();
+  return cause_text(result, cause, false);
+}
+
+/// Students know the callers of a question only from its story. All others are just users.
+std::string without_equipment(const DesignVerdict& verdict,
+                              const JudgedRound& round,
+                              const std::string& text) {
+  std::string plain;
+  for (std::size_t start = 0; start < text.size();) {
+    std::size_t end = start;
+    while (end < text.size() && is_name_letter(text[end])) {
+      ++end;
+    }
+    const std::string word = text.substr(start, std::max<std::size_t>(end - start, 1));
+    const ComponentResult* const caller =
+        round.result ? find_in(round.result->components, word, &ComponentResult::name) : nullptr;
+    const bool is_equipment = caller != nullptr && !caller->sent.empty() &&
+                              caller->calls_to_it().arrived == 0 &&
+                              verdict.question->story.find(word) == std::string::npos;
+    plain += is_equipment ? "users" : word;
+    start += word.size();
+  }
+  return plain;
+}
+
 std::string measured_cause_of(const JudgedRound& round) {
   if (round.flaw == RoundFlaw::kStopped) {
     return "Not judged: " + (round.result ? round.result->incomplete_reason : "stopped") + ".";
@@ -161,8 +198,7 @@ std::string measured_cause_of(const JudgedRound& round) {
         failed->name);
   }
   const ExpectationResult& objective = result.expectations.at(round.objective);
-  const std::string cause =
-      is_report_of_tester(round) ? "" : short_cause_text(result, round.objective);
+  const std::string cause = is_report_of_tester(round) ? "" : design_cause_text(round);
   switch (round.flaw) {
     case RoundFlaw::kWrongAnswers:
       return two_sentences(two_sentences(wrong_answer_text(result, objective),
@@ -308,16 +344,17 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
   }
   if (round.is_after_years && round.verdict == Verdict::kMissed) {
     return (round.says.empty() ? "With all timers at their end: " : "After all years: ") +
-           cause_of(round);
+           without_equipment(verdict, round, cause_of(round));
   }
   if (round.verdict != Verdict::kMet) {
     const bool has_fault = !round.fault.target.empty() && round.flaw != RoundFlaw::kStopped;
+    const std::string cause = without_equipment(verdict, round, cause_of(round));
     return has_fault ? fmt::format("{} of {} at {}: {}",
                                    round.is_outage ? "Long outage" : "Loss",
                                    round.fault.target,
                                    moment_text(round.fault_at),
-                                   cause_of(round))
-                     : cause_of(round);
+                                   cause)
+                     : cause;
   }
   const ExpectationResult& closest = round.result->expectations.at(round.objective);
   const std::string runs =
@@ -342,12 +379,14 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
                      closest.value ? with_unit(*closest.value, closest.unit) : "within its limit");
 }
 
-std::vector<std::string> round_story(const JudgedRound& round) {
+std::vector<std::string> round_story(const DesignVerdict& verdict, const JudgedRound& round) {
   const Cause* const cause = traced_cause(round);
   const bool has_victim =
       cause != nullptr && !is_report_of_tester(round) && round.verdict == Verdict::kMissed &&
       (round.flaw == RoundFlaw::kObjective || round.flaw == RoundFlaw::kWrongAnswers);
-  return has_victim ? victim_story(*round.result, *cause) : std::vector<std::string>();
+  return collected(
+      has_victim ? victim_story(*round.result, *cause) : std::vector<std::string>(),
+      [&](const std::string& line) { return without_equipment(verdict, round, line); });
 }
 
 std::vector<RoundLine> replay_lines(const DesignVerdict& verdict, const JudgedRound& round) {
@@ -355,7 +394,7 @@ std::vector<RoundLine> replay_lines(const DesignVerdict& verdict, const JudgedRo
   std::vector<RoundLine> lines{{round_text(verdict, round),
                                 has_run ? std::optional(round.moment) : std::nullopt,
                                 blamed_components(verdict, round)}};
-  for (const std::string& sentence : round_story(round)) {
+  for (const std::string& sentence : round_story(verdict, round)) {
     const Cause& cause = *traced_cause(round);
     const Victim& victim = cause.victim.value();
     lines.push_back({sentence, victim.start, components_on_route(victim, cause.stop)});

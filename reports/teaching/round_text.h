@@ -24,7 +24,8 @@ namespace napkin::reports {
                                                 const planning::JudgedRound& round);
 
 /// What happened to one request of a lost round; may be empty.
-[[nodiscard]] std::vector<std::string> round_story(const planning::JudgedRound& round);
+[[nodiscard]] std::vector<std::string> round_story(const planning::DesignVerdict& verdict,
+                                                   const planning::JudgedRound& round);
 
 /// A text about a round, with its place in the replay.
 struct RoundLine {

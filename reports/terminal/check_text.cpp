@@ -69,7 +69,13 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
                         : table.render({.width = options.width,
                                         .colour = options.colour,
                                         .lines_max = kSummaryLinesMax / 2});
-  for (const Warning& warning : verdict_warnings(scenario.result, options.details ? "" : "-v")) {
+  std::vector<Warning> warnings = verdict_warnings(scenario.result);
+  for (const std::string& sentence : options.details
+                                         ? all_notices(scenario.result.notices)
+                                         : folded_notices(untold_notices(scenario.result), "-v")) {
+    warnings.push_back({sentence});
+  }
+  for (const Warning& warning : warnings) {
     text += coloured(wrap(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
   }
   if (const std::string skipped = skipped_text(scenario.result); !skipped.empty()) {

@@ -8,11 +8,11 @@
 
 #include "reports/change_text.h"
 #include "reports/files/json.h"
+#include "reports/text/lists.h"
 #include "reports/text/table.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/base/terminal_text.h"
 #include "sim/stats/analysis/clusters.h"
 
 namespace napkin::reports {
@@ -86,11 +86,37 @@ std::string deciding_text(const ComparisonText& text) {
              : replications + " would decide.";
 }
 
-}  // namespace
+/// Why the comparison has its verdict.
+std::string verdict_text(const ComparisonText& text) {
+  const GateVerdict& gate = text.gate;
+  if (gate.verdict == Verdict::kMet) {
+    return text.limits.empty()
+               ? fmt::format(
+                     "No mean, p50, p99, rate or error rate is clearly over {} worse, and "
+                     "none can be {} worse.",
+                     whole_percent(kWorseMax),
+                     whole_percent(kExcludedChange))
+               : fmt::format("No limit is broken: {}.", fmt::join(text.limits, ", "));
+  }
+  if (gate.verdict == Verdict::kMissed) {
+    return text.limits.empty() ? fmt::format("{} {} worse by more than {}.",
+                                             listed(gate.failed),
+                                             gate.failed.size() == 1 ? "is" : "are",
+                                             whole_percent(kWorseMax))
+                               : fmt::format("The change breaks a limit: {}.", listed(gate.failed));
+  }
+  if (gate.undecided.empty()) {
+    return !text.gone.empty()             ? "An operation has gone."
+           : !text.later_overload.empty() ? "The runs end too early."
+                                          : "The results have no value in common.";
+  }
+  return text.limits.empty()
+             ? fmt::format(
+                   "{} may be worse by {}.", listed(gate.undecided), whole_percent(kExcludedChange))
+             : fmt::format("The change may break a limit: {}.", listed(gate.undecided));
+}
 
-std::string comparison_summary(const ComparisonText& text,
-                               const std::vector<Change>& changes,
-                               const SummaryOptions& options) {
+std::string method_text(const ComparisonText& text) {
   const std::string how =
       text.paired
           ? fmt::format("{} pair{} of replications {}",
@@ -100,13 +126,11 @@ std::string comparison_summary(const ComparisonText& text,
                             ? "with one seed; components with other names draw other random numbers"
                             : "with the same random numbers on both sides")
           : "independent samples: seeds or replications differ, so noise does not cancel";
-  const Change* const main = main_change(changes);
-  std::string result =
-      main == nullptr ? "" : wrap(printable(change_text(*main)), options.width) + "\n";
-  result += wrap(fmt::format("{} -> {}: {}.", printable(text.first), printable(text.second), how),
-                 options.width) +
-            "\n\n";
-  Table table({{"Value", Table::Align::kLeft, 16},
+  return fmt::format("{} -> {}: {}.", text.first, text.second, how);
+}
+
+Table changes_table(const std::vector<Change>& changes) {
+  Table table({{"value", Table::Align::kLeft, 16},
                {"first", Table::Align::kRight},
                {"second", Table::Align::kRight},
                {"change", Table::Align::kRight},
@@ -120,61 +144,37 @@ std::string comparison_summary(const ComparisonText& text,
                    {printable(interval_text(change))},
                    verdict_cell(change.verdict)});
   }
-  result += table.render({.width = options.width, .colour = options.colour});
-  std::string notes = fmt::format(
-      "A change counts as better or WORSE if it exceeds its margin of noise. Chance alone causes "
-      "that in at most {} of such tables.",
-      percent(kFalseAlarms));
-  notes = wrap(notes, options.width);
-  if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
-    notes += "\n" + wrap(fmt::format("No interval: {}.", open->difference.withheld), options.width);
-  }
-  if (const std::string skipped = skipped_text(text.times); !skipped.empty()) {
-    notes += "\n" + wrap(skipped, options.width);
-  }
-  return result + notes + "\n";
+  return table;
 }
 
-std::string gate_text(const ComparisonText& text, const SummaryOptions& options) {
-  const GateVerdict& gate = text.gate;
-  std::vector<std::string> lines = collected(text.limits, [&gate](const std::string& limit) {
-    return limit + (find_in(gate.failed, limit) != nullptr      ? ": FAILED"
-                    : find_in(gate.undecided, limit) != nullptr ? ": undecided"
-                                                                : ": holds");
-  });
-  if (text.limits.empty()) {
-    lines = collected(gate.failed, [](const std::string& name) {
-      return fmt::format("FAILED: {} is worse by more than {}", name, whole_percent(kWorseMax));
-    });
-  }
-  if (gate.verdict == Verdict::kMet && text.limits.empty()) {
-    lines.push_back(
-        fmt::format("PASSED: no mean, p50, p99, rate or error rate is worse by as much as {}.",
-                    whole_percent(kExcludedChange)));
-  } else if (gate.verdict == Verdict::kInconclusive && gate.undecided.empty()) {
-    lines.emplace_back(!text.gone.empty() ? "UNDECIDED: an operation has gone."
-                       : !text.later_overload.empty()
-                           ? "UNDECIDED: the runs end too early."
-                           : "UNDECIDED: the results have no value in common.");
-  } else if (gate.verdict == Verdict::kInconclusive) {
-    const std::string what = text.limits.empty() ? fmt::format(" {} may be worse by {}.",
-                                                               fmt::join(gate.undecided, ", "),
-                                                               whole_percent(kExcludedChange))
-                                                 : "";
-    lines.push_back(fmt::format("UNDECIDED:{} {}", what, deciding_text(text)));
-  }
-  if (!text.later_overload.empty()) {
-    lines.push_back(fmt::format("On the second side, {}.", text.later_overload));
-  }
+}  // namespace
+
+Findings findings_of(const ComparisonText& text, const std::vector<Change>& changes) {
+  Findings answer;
+  answer.answer_comparison(text.gate.verdict, verdict_text(text));
+  const Change* const main = main_change(changes);
+  answer.say(main == nullptr ? "" : change_text(*main));
+  answer.say(text.later_overload.empty()
+                 ? ""
+                 : fmt::format("On the second side, {}.", text.later_overload));
+  answer.say(text.gate.verdict == Verdict::kInconclusive && !text.gate.undecided.empty()
+                 ? deciding_text(text)
+                 : "");
+  answer.add(changes_table(changes));
   if (!text.gone.empty()) {
-    lines.push_back(fmt::format("Not compared, because only the first side has it: {}.",
-                                fmt::join(text.gone, ", ")));
+    answer.caveat(fmt::format("Not compared, because only the first side has it: {}.",
+                              fmt::join(text.gone, ", ")));
   }
-  std::string result;
-  for (const std::string& line : lines) {
-    result += wrap(printable(line), options.width) + "\n";
+  if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
+    answer.caveat(fmt::format("No interval: {}.", open->difference.withheld));
   }
-  return result;
+  answer.label("Basis", method_text(text));
+  answer.label("", skipped_text(text.times));
+  answer.note(fmt::format(
+      "A change counts as better or WORSE if it exceeds its margin of noise. Chance alone causes "
+      "that in at most {} of such tables.",
+      percent(kFalseAlarms)));
+  return answer;
 }
 
 std::string comparison_json(const ComparisonText& text, const std::vector<Change>& changes) {

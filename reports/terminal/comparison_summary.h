@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/findings.h"
 #include "reports/skipped_text.h"
 #include "reports/terminal/terminal_summary.h"
 #include "sim/measure/comparison.h"
@@ -25,13 +26,8 @@ struct ComparisonText {
   std::vector<SimulatedTime> times{};  ///< of both sides
 };
 
-/// One line per value with difference, interval and verdict. No line is wider than requested.
-[[nodiscard]] std::string comparison_summary(const ComparisonText& text,
-                                             const std::vector<Change>& changes,
-                                             const SummaryOptions& options);
-
-/// The verdict of the gate, and the length of a run that would decide it.
-[[nodiscard]] std::string gate_text(const ComparisonText& text, const SummaryOptions& options);
+/// The verdict, and each value with its difference and its interval.
+[[nodiscard]] Findings findings_of(const ComparisonText& text, const std::vector<Change>& changes);
 
 /// The same data as JSON.
 [[nodiscard]] std::string comparison_json(const ComparisonText& text,

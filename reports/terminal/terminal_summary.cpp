@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "reports/answer.h"
+#include "reports/findings.h"
 #include "reports/notice_text.h"
 #include "reports/objectives.h"
 #include "reports/skipped_text.h"
@@ -37,7 +38,7 @@ std::string paragraph(std::string_view text, const SummaryOptions& options) {
 
 /// Joins the texts, followed by the number of omitted ones.
 template <class Items, class TextOf>
-std::string listed(const Items& items, const SummaryOptions& options, TextOf text_of) {
+std::string first_texts(const Items& items, const SummaryOptions& options, TextOf text_of) {
   std::string text;
   std::size_t count = 0;
   for (const auto& item : items) {
@@ -83,7 +84,7 @@ std::string header(const RunResult& result, const SummaryOptions& options) {
 }
 
 std::string coloured_lines(const std::vector<Warning>& warnings, const SummaryOptions& options) {
-  const std::string text = listed(warnings, options, [&](const Warning& warning) {
+  const std::string text = first_texts(warnings, options, [&](const Warning& warning) {
     return coloured(prose(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
   });
   return text.empty() ? text : "\n" + text;
@@ -110,11 +111,12 @@ std::string audit(const RunResult& result) {
 }
 
 std::string small_print(const RunResult& result, const SummaryOptions& options) {
-  std::string text = listed(result.notices.only(NoticeCode::kAssumption).texts(),
-                            options,
-                            [&](const std::string& assumption) {
-                              return prose("- " + one_line(assumption), options.width, 2) + "\n";
-                            });
+  std::string text =
+      first_texts(result.notices.only(NoticeCode::kAssumption).texts(),
+                  options,
+                  [&](const std::string& assumption) {
+                    return prose("- " + one_line(assumption), options.width, 2) + "\n";
+                  });
   if (!text.empty()) {
     text = "\nAssumed:\n" + text;
   }
@@ -132,7 +134,7 @@ std::string summary_details(const RunResult& result, const SummaryOptions& optio
   return header(result, options) + rendered(operations_table(result), options) +
          coloured_lines(length_warnings(result), options) + stopping_rule(result, options) +
          rendered(components_table(result), options) +
-         coloured_lines(component_warnings(result), options) +
+         coloured_lines(overload_warnings(result), options) +
          rendered(timeline_table(result), options) + rendered(values_table(result), options) +
          rendered(expectations_table(result), options) + rendered(theory_table(result), options) +
          audit(result) + small_print(result, options);
@@ -161,14 +163,6 @@ Block lines_of(const Table& table, std::size_t width, const SummaryOptions& opti
                                                 .lines_max = options.lines_max}));
 }
 
-Block wrapped(const std::string& text, const SummaryOptions& options, Colour colour) {
-  Block lines = lines_of(prose(printable(text), options.width));
-  for (std::string& line : lines) {
-    line = coloured(line, colour, options.colour);
-  }
-  return lines;
-}
-
 /// Display width of a line without colour codes.
 std::size_t shown_width(std::string_view line) {
   std::size_t width = 0;
@@ -185,67 +179,35 @@ void append(Block& lines, const Block& more) {
   lines.insert(lines.end(), more.begin(), more.end());
 }
 
-/// The times form a column.
-Block story_lines(const std::vector<StoryLine>& story, const SummaryOptions& options) {
-  std::size_t time_width = 0;
-  for (const StoryLine& line : story) {
-    time_width = std::max(time_width, time_of_line(line).size());
+/// The verdict with its reason, and what happened.
+void add_answer(const RunResult& result, Findings& findings) {
+  const Answer answer = answer_of(result);
+  findings.answer(answer.word, answer.headline, answer.colour);
+  const std::string_view space = answer.story.empty() || answer.time_spent.empty() ? "" : " ";
+  findings.say(fmt::format("{}{}{}", answer.story, space, answer.time_spent));
+  for (const StoryLine& line : answer.events) {
+    findings.say_at(line.time ? time_of_line(line) : "", line.text);
   }
-  Block lines;
-  for (const StoryLine& line : story) {
-    const std::string time =
-        line.time ? fmt::format("{:>{}}  ", time_of_line(line), time_width) : "";
-    const std::size_t indent = kIndent + time.size();
-    append(lines,
-           lines_of(std::string(kIndent, ' ') + time +
-                    wrap(printable(line.text), options.width, indent, indent)));
-  }
-  return lines;
+  findings.label("Basis", skipped_text(result));
 }
 
-/// The verdict with its reason, followed by important warnings.
-Block answer(const RunResult& result, const SummaryOptions& options) {
-  const Answer answer = answer_of(result);
-  Block lines;
+/// A result that cannot be trusted says so before its verdict.
+std::string alarms(const RunResult& result, const SummaryOptions& options) {
+  std::string text;
+  const auto add = [&](const std::string& line) {
+    text += coloured(prose(printable(line), options.width), Colour::kRed, options.colour) + "\n";
+  };
   if (!result.complete) {
-    append(lines,
-           wrapped(fmt::format("INCOMPLETE: {}. The results cover the first {}.",
-                               result.incomplete_reason,
-                               duration(static_cast<double>(result.duration.count()))),
-                   options,
-                   Colour::kRed));
+    add(fmt::format("INCOMPLETE: {}. The results cover the first {}.",
+                    result.incomplete_reason,
+                    duration(static_cast<double>(result.duration.count()))));
   }
   for (const AuditLine& line : result.audit) {
     if (!line.ok) {
-      const std::string text = fmt::format("AUDIT FAILED {}: {}", line.name, line.detail);
-      append(lines, wrapped(text, options, Colour::kRed));
+      add(fmt::format("AUDIT FAILED {}: {}", line.name, line.detail));
     }
   }
-  Block headline =
-      lines_of(prose(answer.word + " " + printable(answer.headline), options.width - 1));
-  const std::string_view gap = headline.front().size() > answer.word.size() ? " " : "";
-  headline.front().replace(
-      0, answer.word.size(), coloured(answer.word, answer.colour, options.colour).append(gap));
-  append(lines, headline);
-  const std::string_view space = answer.story.empty() || answer.time_spent.empty() ? "" : " ";
-  append(
-      lines,
-      wrapped(
-          fmt::format("{}{}{}", answer.story, space, answer.time_spent), options, Colour::kNone));
-  const std::vector<std::string> notices =
-      folded_notices(untold_notices(result), options.details ? "below" : "-v");
-  if (!answer.events.empty()) {
-    lines.emplace_back();
-    append(lines, story_lines(answer.events, options));
-    lines.resize(lines.size() + (notices.empty() ? 0 : 1));
-  }
-  for (const std::string& warning : notices) {
-    append(lines, wrapped(warning, options, Colour::kYellow));
-  }
-  if (const std::string skipped = skipped_text(result); !skipped.empty()) {
-    append(lines, wrapped(skipped, options, Colour::kNone));
-  }
-  return lines;
+  return text;
 }
 
 Block indented(Block lines) {
@@ -287,38 +249,22 @@ Block side_by_side(Block left, const Block& right, std::size_t width) {
   return left;
 }
 
-Block source(const RunResult& result,
-             const SummaryOptions& options,
-             const std::optional<RunPerformance>& performance) {
-  Block lines;
-  if (!options.folder.empty()) {
-    lines.push_back("  Results  " + shorten_middle(printable(options.folder), options.width - 11));
+void add_source(const RunResult& result, const SummaryOptions& options, Findings& findings) {
+  findings.label("Results", options.folder);
+  findings.label(
+      "Run",
+      fmt::format(
+          "seed {}, {}fingerprint {}, {} events",
+          result.seed,
+          result.replications > 1 ? fmt::format("{} replications, ", result.replications) : "",
+          result.fingerprint,
+          grouped(result.events)));
+  if (const std::string command = next_command(result); !command.empty()) {
+    findings.next(options.scenario.command(command));
   }
-  if (const std::string command = next_command(result);
-      !command.empty() && !options.scenario.empty()) {
-    const std::string line =
-        fmt::format("  Next     napkin {} {}", command, printable(options.scenario));
-    lines.push_back(columns_of(line) <= options.width
-                        ? line
-                        : fmt::format("  Next     napkin {}, with the same arguments", command));
-  }
-  const std::string runs =
-      result.replications > 1 ? fmt::format("{} replications, ", result.replications) : "";
-  std::string run = fmt::format("  Run      seed {}, {}fingerprint {}, {} events",
-                                result.seed,
-                                runs,
-                                printable(result.fingerprint),
-                                grouped(result.events));
-  if (performance) {
-    run += fmt::format(", {}/s", with_prefix(performance->events_per_second));
-  }
-  lines.push_back(shorten_to_width(run, options.width));
-  return lines;
 }
 
-std::string whole_summary(const RunResult& result,
-                          const SummaryOptions& options,
-                          const std::optional<RunPerformance>& performance) {
+std::string whole_summary(const RunResult& result, const SummaryOptions& options) {
   const bool has_two_columns = options.width >= kWidthOfTwoColumns;
   const std::size_t width = has_two_columns ? options.width / 2 : options.width;
   const Block objectives = lines_of(objectives_table(result, kObjectivesMax), width, options);
@@ -333,26 +279,25 @@ std::string whole_summary(const RunResult& result,
   } else {
     body = stacked({objectives, claims, components, over_time, operations});
   }
-  std::string text;
-  for (const std::string& line :
-       stacked({answer(result, options), body, source(result, options, performance)})) {
-    text += line + "\n";
-  }
+  Findings findings;
+  add_answer(result, findings);
+  findings.add_notices(options.details ? result.notices : untold_notices(result));
+  findings.add_lines(body);
+  add_source(result, options, findings);
+  std::string text = alarms(result, options) + findings.text(options);
   text += options.details ? "\n" + summary_details(result, options) : "";
   return options.ascii ? drawn_in_ascii(text) : text;
 }
 
 }  // namespace
 
-std::string terminal_summary(const RunResult& result,
-                             const SummaryOptions& options,
-                             const std::optional<RunPerformance>& performance) {
+std::string terminal_summary(const RunResult& result, const SummaryOptions& options) {
   SummaryOptions chosen = options;
   std::string text;
   for (const std::size_t lines_max :
        {kSummaryLinesMax, std::size_t{40}, std::size_t{12}, std::size_t{4}}) {
     chosen.lines_max = lines_max;
-    text = whole_summary(result, chosen, performance);
+    text = whole_summary(result, chosen);
     if (std::ranges::count(text, '\n') <= std::ptrdiff_t{kSummaryLinesMax}) {
       break;
     }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <map>
 #include <numeric>
 #include <stdexcept>
 #include <utility>
@@ -11,6 +10,7 @@
 
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
+#include "sim/base/text.h"
 
 namespace napkin::reports {
 
@@ -38,18 +38,25 @@ void shrink(std::vector<std::size_t>& widths,
   }
 }
 
-// True if two different names would look the same in a column of this width.
-bool are_confused(const std::vector<std::string>& names, std::size_t width) {
-  std::map<std::string, std::string> whole;
-  return std::ranges::any_of(names, [&](const std::string& name) {
-    return whole.try_emplace(shorten_middle(name, width), name).first->second != name;
-  });
+/// The lines of a cell that is wider than its column. Empty if one of its words is too.
+std::vector<std::string> folded(const std::string& text, std::size_t width) {
+  for (std::string_view rest = text; !rest.empty();) {
+    if (columns_of(take_until(rest, " ")) > width) {
+      return {};
+    }
+  }
+  std::vector<std::string> lines;
+  const std::string wrapped = wrap(text, width);
+  for (std::string_view rest = wrapped; !rest.empty();) {
+    lines.emplace_back(take_until(rest, "\n"));
+  }
+  return lines;
 }
 
 // Omits notes that consist only of spaces.
 std::string note_line(const std::string& note, const Table::Options& options) {
   const std::size_t indent = options.indent + kNoteIndent;
-  const std::string text = wrap(note, options.width - kNoteIndent, indent);
+  const std::string text = wrap(note, options.width, indent, indent);
   return text.empty() ? "" : std::string(indent, ' ') + text + "\n";
 }
 
@@ -90,7 +97,7 @@ std::string Table::line(const std::vector<Cell>& cells,
   std::string result;
   std::size_t owed = options.indent;  // written only if text follows
   for (std::size_t index = 0; index < cells.size(); ++index) {
-    const std::string text = shorten_middle(cells[index].text, widths[index]);
+    const std::string& text = cells[index].text;
     const std::size_t padding = widths[index] - std::min(columns_of(text), widths[index]);
     const bool is_left = columns_[index].align == Align::kLeft;
     owed += is_left ? 0 : padding;
@@ -102,6 +109,52 @@ std::string Table::line(const std::vector<Cell>& cells,
     owed += (is_left ? padding : 0) + options.gap;
   }
   return result + "\n";
+}
+
+/// A cell that is too wide continues below itself. If a word would break, the cell gets a line of
+/// its own, and the rest of the row follows. Only a text that is wider than two lines is cut.
+std::string Table::lines(std::vector<Cell> cells,
+                         const std::vector<std::size_t>& widths,
+                         const Options& options) const {
+  std::string text;
+  std::vector<std::vector<Cell>> below;
+  std::size_t start = options.indent;
+  for (std::size_t index = 0; index < cells.size(); start += widths[index++] + options.gap) {
+    if (columns_of(cells[index].text) <= widths[index]) {
+      continue;
+    }
+    const std::string whole = shorten_middle(cells[index].text, 2 * options.width);
+    const std::vector<std::string> pieces = folded(whole, widths[index]);
+    if (!pieces.empty()) {
+      cells[index].text = pieces.front();
+      below.resize(std::max(below.size(), pieces.size() - 1), std::vector<Cell>(cells.size()));
+      for (std::size_t piece = 1; piece < pieces.size(); ++piece) {
+        below[piece - 1][index] = {pieces[piece], cells[index].colour};
+      }
+      continue;
+    }
+    std::vector<Cell> left(cells.size());
+    std::swap_ranges(
+        left.begin(), left.begin() + static_cast<std::ptrdiff_t>(index), cells.begin());
+    const bool fits_beside = start + columns_of(whole) <= options.width;
+    cells[index].text.clear();
+    if (fits_beside) {
+      std::vector<std::size_t> wider = widths;
+      wider[index] = columns_of(whole);
+      left[index] = {whole, cells[index].colour};
+      text += line(left, wider, options);
+    } else {
+      const std::string before = line(left, widths, options);
+      text += (before == "\n" ? "" : before) + std::string(options.indent, ' ') +
+              wrap(whole, options.width, options.indent + kNoteIndent, options.indent) + "\n";
+    }
+  }
+  const std::string first = line(cells, widths, options);
+  text += first == "\n" && !text.empty() ? "" : first;
+  for (const std::vector<Cell>& further : below) {
+    text += line(further, widths, options);
+  }
+  return text;
 }
 
 std::string Table::render(const Options& options) const {
@@ -128,24 +181,13 @@ std::string Table::render(const Options& options) const {
   const std::vector<std::size_t> column_widths = widths(options);
   const bool has_headings =
       std::ranges::any_of(columns_, [](const Column& column) { return !column.heading.empty(); });
-  std::string result = has_headings ? line(headings, column_widths, options) : "";
-  std::vector<std::string> names;
-  for (const Row& row : rows_) {
-    names.push_back(row.cells.empty() ? "" : row.cells.front().text);
-  }
-  const bool has_own_lines = are_confused(names, column_widths.front());
-  std::ptrdiff_t lines = 0;
+  std::string result = has_headings ? lines(headings, column_widths, options) : "";
+  std::ptrdiff_t count = 0;
   for (auto row = rows_.begin(); row != rows_.end(); ++row) {
-    std::vector<Cell> cells = row->cells;
-    std::string text;
-    if (has_own_lines && !cells.empty() && columns_of(cells.front().text) > column_widths.front()) {
-      text = std::string(options.indent, ' ') +
-             shorten_middle(std::exchange(cells.front().text, ""), options.width - options.indent) +
-             "\n";
-    }
-    text += cells.empty() ? note_line(row->note, options) : line(cells, column_widths, options);
-    lines += std::ranges::count(text, '\n');
-    if (options.lines_max > 0 && lines > static_cast<std::ptrdiff_t>(options.lines_max)) {
+    const std::string text = row->cells.empty() ? note_line(row->note, options)
+                                                : lines(row->cells, column_widths, options);
+    count += std::ranges::count(text, '\n');
+    if (options.lines_max > 0 && count > static_cast<std::ptrdiff_t>(options.lines_max)) {
       const auto left_out =
           std::count_if(row, rows_.end(), [](const Row& rest) { return !rest.cells.empty(); });
       return result + std::string(options.indent, ' ') +

@@ -9,7 +9,7 @@
 namespace napkin::reports {
 
 /// A text table for a terminal, never wider than requested. Column widths use display widths. If
-/// the table is too wide, text is cut in columns that may shrink.
+/// the table is too wide, some columns shrink, and their text continues on further lines.
 class Table {
  public:
   enum class Align { kLeft, kRight };
@@ -19,7 +19,7 @@ class Table {
     Align align = Align::kLeft;
     std::size_t width_min = 0;  // minimum width when shrinking (at least 4); 0: never shrinks
     bool is_optional =
-        false;  // a narrow terminal omits it, the last one first, before it cuts text
+        false;  // a narrow terminal omits it, the last one first, before others shrink
   };
 
   struct Cell {
@@ -64,6 +64,9 @@ class Table {
   [[nodiscard]] std::string line(const std::vector<Cell>& cells,
                                  const std::vector<std::size_t>& widths,
                                  const Options& options) const;
+  [[nodiscard]] std::string lines(std::vector<Cell> cells,
+                                  const std::vector<std::size_t>& widths,
+                                  const Options& options) const;
 
   std::vector<Column> columns_;
   std::vector<Row> rows_;

@@ -62,7 +62,7 @@ def records(job: Job) -> Iterator[Record]:
         row = first_match(rf"^(\| \[.*\]\({rung.name}\) .*)", text)
         title, written_load, *_, remark = row.split(" | ")
         load = handled_load(job, rung, int(re.sub(r"\D", "", written_load)))
-        p99 = first_match(r"p99\(page\) .* ([\d.]+m?s)$", job.output("check", rung, *at_load(LIGHT_LOAD)))
+        p99 = first_match(r"^  [✓✗?]  p99\(page\) .* ([\d.]+m?s)$", job.output("check", rung, *at_load(LIGHT_LOAD)))
         cells = [title, f"{load:,}/s", f"${costs[rung]:,}", p99, weak_points(job, rung), remark]
         text = text.replace(row, " | ".join(cells))
     by_number = {str(number): cost for number, cost in enumerate(costs.values(), 1)}

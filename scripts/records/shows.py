@@ -11,6 +11,7 @@ from .record import Record, read
 
 DEVIATION_MAX = 0.03
 PREFIXES = {None: 1.0, "k": 1e3, "M": 1e6, "G": 1e9}
+ROW = re.compile(r"^  [✓✗?]( .*?)(?: +(?:confirmed|refuted|inconclusive))?$", re.MULTILINE)  # no word of a claim
 EXAMPLES = ["help/questions", "incidents/github_failover", "incidents/late_poll", "incidents/slack_cache_loss",
             "incidents/sticky_connections", "incidents/too_many_connections", "incidents/visibility_timeout"]
 
@@ -33,8 +34,8 @@ def is_about(printed: str, shown: str) -> bool:
 
 
 def printed_value(output: str, measure: str, shown: str) -> str:
-    """The summary, which begins with a count, may name the measure too."""
-    rows = [line for line in output.splitlines() if f" {measure} " in line and not line[:1].isdigit()]
+    """Only the table counts: the headline, a caveat or the next command may name the measure too."""
+    rows = [row for row in ROW.findall(output) if f" {measure} " in row]
     value = " ".join(rows[-1].split()[-len(shown.split()):]) if rows else ""
     if value != "failed" and not re.search(r"\d", value):
         raise RenewError(f"expected a value of {measure} such as {shown}, found none in:\n{output}")

@@ -1,5 +1,7 @@
 #include "sim/base/shell_word.h"
 
+#include <utility>
+
 namespace napkin {
 
 std::string shell_word(std::string_view word) {
@@ -15,12 +17,26 @@ std::string shell_word(std::string_view word) {
   return quoted + "'";
 }
 
+std::string option_for(std::string_view setting) {
+  if (setting == "run.skip_quiet=true" || setting == "run.skip_quiet=false") {
+    return setting.ends_with("true") ? "--skip-quiet" : "--exact";
+  }
+  static constexpr std::pair<std::string_view, std::string_view> kOptions[] = {
+      {"load=", "--load "}, {"run.duration=", "--duration "}, {"kill=", "--kill "}};
+  for (const auto& [start, option] : kOptions) {
+    if (setting.starts_with(start) && setting.find_first_of(",{") == std::string_view::npos) {
+      return std::string(option) + shell_word(setting.substr(start.size()));
+    }
+  }
+  return "--set " + shell_word(setting);
+}
+
 std::string command_line(std::string_view command,
                          std::string_view file,
                          const std::vector<std::string>& settings) {
   std::string line = std::string(command) + " " + shell_word(file);
   for (const std::string& setting : settings) {
-    line += " --set " + shell_word(setting);
+    line += " " + option_for(setting);
   }
   return line;
 }

@@ -195,13 +195,14 @@ Judgement judge(const Expectation& expectation, const Estimate& measured) {
   const QuantityKind kind = expectation.measure.kind;
   const std::string lowest =
       value_text(kind, *measured.value >= 0 ? std::max(*measured.lowest, 0.0) : *measured.lowest);
-  return {Verdict::kInconclusive,
-          std::isinf(*measured.highest)
-              ? fmt::format("too few requests to tell: it is at least {}, and may be far higher",
-                            lowest)
-              : fmt::format("too close to tell: the true value may be anywhere from {} to {}",
-                            lowest,
-                            value_text(kind, *measured.highest))};
+  return {
+      Verdict::kInconclusive,
+      std::isinf(*measured.highest)
+          ? fmt::format("the run is too short to tell; it is at least {}, and may be far higher",
+                        lowest)
+          : fmt::format("too close to tell: the true value may be anywhere from {} to {}",
+                        lowest,
+                        value_text(kind, *measured.highest))};
 }
 
 std::string value_text(QuantityKind kind, double value) {

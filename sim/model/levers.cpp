@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -371,6 +372,18 @@ void name_parameters(const Node& root, std::vector<Lever>& levers) {
 
 std::string Lever::text() const {
   return value ? unquoted(value) : "";
+}
+
+bool Lever::lists(std::string_view member) const {
+  return find_in(value.items(), member, &Node::text) != nullptr;
+}
+
+std::string Lever::toggled(std::string_view member) const {
+  std::vector<std::string> members = collected(value.items(), &Node::text);
+  if (std::erase(members, member) == 0) {
+    members.emplace_back(member);
+  }
+  return fmt::format("[{}]", fmt::join(members, ", "));
 }
 
 std::string Lever::scaled(double factor, bool is_round) const {

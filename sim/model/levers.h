@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/model/system_model.h"
@@ -33,6 +34,14 @@ struct Lever {
 
   /// Empty if it is absent.
   [[nodiscard]] std::string text() const;
+
+  [[nodiscard]] bool is_list() const { return value.is_list(); }
+
+  /// True if it is a list with this word.
+  [[nodiscard]] bool lists(std::string_view member) const;
+
+  /// The list without `member` if it has it, and else with it.
+  [[nodiscard]] std::string toggled(std::string_view member) const;
 
   /// The value times `factor`, within its bounds; with `is_round`, the nearest round one. A
   /// distribution keeps its shape. Empty if that changes nothing.

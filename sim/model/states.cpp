@@ -41,7 +41,7 @@ std::int64_t lost_copies(const ScenarioPlan& plan,
   const auto count = std::ssize(zones);
   const std::int64_t by_zones =
       part.spread.empty() && part.machines.empty() && count > 0
-          ? copies / count * lost_zones + std::min(lost_zones, copies % count)
+          ? copies / count * lost_zones + std::min<std::int64_t>(lost_zones, copies % count)
           : 0;
   std::map<std::int64_t, std::int64_t> by_shard;
   std::int64_t named = 0;

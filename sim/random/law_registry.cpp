@@ -85,7 +85,7 @@ const LawForm& form_for(const LawKind& kind, const LawArguments& arguments) {
   }
   throw LawError("",
                  fmt::format("{} takes {}; given: {{{}}}",
-                             kind.name,
+                             kind.name == "summary" ? "a distribution without a name" : kind.name,
                              forms_of(kind),
                              fmt::join(arguments.names(), ", ")));
 }

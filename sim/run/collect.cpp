@@ -258,7 +258,8 @@ ComponentResult& add_counts(const Component& component,
 std::vector<std::string> assumptions_of(const ScenarioPlan& plan,
                                         const std::vector<std::unique_ptr<Component>>& components) {
   std::vector<std::string> assumptions{
-      "latency runs from the intended start of a request to its end; only completed requests count",
+      "latency runs from the intended start of a request to its end; in an objective, a failed "
+      "request counts as the slowest",
       "cores have a constant speed; CPU caches, scheduling and garbage collection are only "
       "modelled where the scenario has them",
       "a message takes latency + bytes / bandwidth; connections are already open, and TCP "

@@ -196,6 +196,10 @@ void declare(Declaration<PlanningKeys>& keys) {
       .at_most(kPlannedMonthsMax)
       .otherwise("6")
       .help("a purchase is enough for at least this many months");
+  keys.count("lead_months", &PlanningKeys::lead_months)
+      .at_most(kPlannedMonthsMax)
+      .otherwise("0")
+      .help("a purchase must be ordered this many months before it is needed");
   keys.map_of("data", &PlanningKeys::data, values::object<DataKeys>())
       .help("by component, the data on its disks or in its memory");
   keys.map_of("faults", &PlanningKeys::faults, values::object<FaultKeys>())
@@ -211,6 +215,24 @@ std::string PlanningKeys::date_of(std::int64_t month) const {
   const std::optional<std::int64_t> first = read_month(start.value_or(""));
   return first ? fmt::format("{:04}-{:02}", (*first + month) / 12, (*first + month) % 12 + 1)
                : fmt::format("month {}", month);
+}
+
+std::string PlanningKeys::month_name(std::int64_t month) const {
+  static constexpr std::string_view kNames[] = {"January",
+                                                "February",
+                                                "March",
+                                                "April",
+                                                "May",
+                                                "June",
+                                                "July",
+                                                "August",
+                                                "September",
+                                                "October",
+                                                "November",
+                                                "December"};
+  const std::optional<std::int64_t> first = read_month(start.value_or(""));
+  return first ? fmt::format("{} {}", kNames[(*first + month) % 12], (*first + month) / 12)
+               : date_of(month);
 }
 
 PlanningPlaces planning_places(const ScenarioPlan& plan) {

@@ -68,12 +68,16 @@ struct PlanningKeys {
   std::optional<std::string> survive;
   std::vector<std::string> vary;
   std::int64_t step_months = 0;
+  std::int64_t lead_months = 0;
   std::vector<std::pair<std::string, DataKeys>> data;
   std::vector<std::pair<std::string, FaultKeys>> faults;
   std::vector<std::string> expect;
 
   /// "2027-03" with a `start`, else "month 2". Month 0 is today.
   [[nodiscard]] std::string date_of(std::int64_t month) const;
+
+  /// The same for a sentence: "March 2027".
+  [[nodiscard]] std::string month_name(std::int64_t month) const;
 };
 
 void declare(Declaration<PlanningKeys>& keys);

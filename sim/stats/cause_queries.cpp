@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/stats/fullness.h"
+
 namespace napkin {
 
 std::vector<Sender> senders_in(const ComponentResult& component, Phase phase) {
@@ -26,6 +28,11 @@ std::vector<Sender> senders_in(const ComponentResult& component, Phase phase) {
     return std::tuple(-one.share, one.component, one.operation);
   });
   return all < kSampleMin ? std::vector<Sender>() : senders;
+}
+
+bool is_uneven(double level, double others) {
+  constexpr double kClearlyBusier = 1.5;
+  return level >= kAdvisedUse && kClearlyBusier * others <= level;
 }
 
 }  // namespace napkin

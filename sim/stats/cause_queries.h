@@ -16,4 +16,8 @@ inline constexpr std::string_view kWrongAnswer = "wrong_answer";
 /// small.
 [[nodiscard]] std::vector<Sender> senders_in(const ComponentResult& component, Phase phase);
 
+/// True if a busy instance has clearly more load than the `others`. Otherwise they differ only from
+/// moment to moment.
+[[nodiscard]] bool is_uneven(double level, double others);
+
 }  // namespace napkin

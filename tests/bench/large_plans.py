@@ -87,7 +87,7 @@ QUESTIONS = {
 } | {
     f"chat-{kind}": question_about("chat", kind) for kind in ("max", "fix")
 } | {
-    "helpdesk-plan": Question(f"{shlex.quote(str(HERE / SYSTEMS['helpdesk'].file))} --page plan.html", 25e6),
+    "helpdesk-plan": Question(f"{shlex.quote(str(HERE / SYSTEMS['helpdesk'].file))} --page plan.html -v", 25e6),
     "afternoon-plan": Question("planning/afternoon --json", 60e6),
 }
 

@@ -34,14 +34,14 @@ SYSTEMS = {
 KINDS = {
     "why": "why {system}_fault.yaml --json",
     "fix": "plan {system}.yaml --fix --set load={load} --json",
-    "max": "plan {system}.yaml --max load",
-    "plan": "plan {system}.yaml",
+    "max": "plan {system}.yaml --max load -v",
+    "plan": "plan {system}.yaml -v",
 }
 MEDIAN_TO_FIRST_MAX = 10e6
 SEARCH_EVENTS_MAX = 30e6
 PLAN_EVENTS_MAX = 50e6
 PLAN_MEBIBYTES_MAX = 1024
-THREADS_COMMAND = "plan clinic.yaml"
+THREADS_COMMAND = "plan clinic.yaml -v"
 SPEED_UP_MIN = 1.5
 
 
@@ -55,12 +55,12 @@ class Question:
 
 
 QUESTIONS = {
-    "saas-survive": Question("plan saas.yaml --survive 'any 1 of app, pg'", 14e6),
-    "rides-zone": Question("plan rides.yaml --survive zone", 8e6),
-    "saas-max": Question("plan saas.yaml --max load", 14e6, interval=(683, 735)),
-    "saas-max-10x": Question("plan saas.yaml --max load --set load=3000/s --set app.replicas=60"
+    "saas-survive": Question("plan saas.yaml --survive 'any 1 of app, pg' -v", 14e6),
+    "rides-zone": Question("plan rides.yaml --survive zone -v", 8e6),
+    "saas-max": Question("plan saas.yaml --max load --json", 14e6, interval=(683, 735)),
+    "saas-max-10x": Question("plan saas.yaml --max load --json --set load=3000/s --set app.replicas=60"
                              " --set machines.nodes.count=60 --set pg.cores=40", 25e6, interval=(6300, 6850)),
-    "shop-plan": Question("plan shop.yaml", 8e6, statuses=(1,)),
+    "shop-plan": Question("plan shop.yaml -v", 8e6, statuses=(1,)),
     "chat-pairs": Question("run whole/chat --set daily_users=1M --set servers=40"
                            " --set timeline=[] --set expect=[] --set run.duration=4s", 450e3),
 } | {
@@ -108,16 +108,18 @@ def answer_of(ended: Run) -> Answer:
     remedies = report.get("fixes") or [one for miss in report.get("explained", []) for one in miss["remedies"]]
     of_verdict = report.get("events_of_verdict", 0)
     events = of_verdict + report.get("events", 0)
+    if report.get("load"):
+        return Answer(report["answer"]["headline"], events, events, ended)
     if not remedies:
         return Answer("", events, events, ended)
     return Answer(" ".join(remedies[0]["settings"]), of_verdict + report["events_to_first"], events, ended)
 
 
 def keeps_interval(output: str, least: float, most: float) -> bool:
-    found = re.search(r"\((\d+)/s to (\d+)/s\)", output)
-    if not found:
+    report = json.loads(output)
+    low, high = report["lowest"], report["highest"]
+    if not low or not high:
         return False
-    low, high = map(float, found.groups())
     return low <= most and high >= least and high / low <= most / least
 
 

@@ -285,6 +285,8 @@ task('a lost round plays on the drawing', async user => {
   await user.see('#total', 'a month');
   await user.lookTwice('starter');
   assert.equal(await user.judge(), 'Missed');
+  await user.see('[data-round=day] small', /scaled down$/);
+  await user.see('[data-round=peak] small', 'scaled down, with loads at the real size');
   await user.page.locator('[data-round=parts]').getByText('Watch it').click();
   await user.see('#told', 'The loss of each part');
   await user.page.getByLabel('Moment of the run').fill('5');

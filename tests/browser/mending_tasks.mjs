@@ -41,6 +41,63 @@ task('each remedy for a busy database ends the errors, and a cache and read repl
   await user.look('cached');
 });
 
+// Behind the full tier is a partner whom no setting mends.
+const DEAD_END = `napkin: 1
+name: Dead end
+components:
+  users: {kind: clients, arrivals: {poisson: 60/s}, calls: web.get}
+  web: {kind: service, cores: 1, on: {get: [{work: 30ms}, {call: bank.pay}]}}
+  bank: {kind: service, belongs_to: provider, on: {pay: [{wait: 300ms}, {return: unavailable}]}}
+run: {duration: 10s}
+expect: [p99(get) < 200ms]
+`;
+
+task('a search without a full remedy offers the next step, and has no bar', async user => {
+  await user.beginWith(DEAD_END);
+  await user.click('Why?');
+  await user.see('#details', /^(Searching|So far)/);
+  assert.equal(await user.page.getAttribute('#progress', 'value'), null);
+  await user.page.locator('#remedies[aria-busy=false]').waitFor();
+  await user.see('#remedies > p', 'This one removes the first cause; then ask again.');
+  assert.match((await user.page.locator('.remedy').allTextContents()).join(),
+    /^Give web [34] (cores|servers) \$[\d.]+ more a month$/);
+  await user.look('next_step');
+  await user.page.locator('#remedies summary').click();
+  await user.see('#remedies details', /What remains: .*bank.*For example, one/);
+  await user.page.waitForFunction(() => document.querySelector('#remedies details').getBoundingClientRect().bottom
+    <= document.getElementById('mending').getBoundingClientRect().bottom);
+  await user.look('next_step_evidence');
+  assert.equal((await user.after(() => user.page.click('.remedy'))).verdict, 'Missed');
+  assert.match(await user.text(), /web: .*(cores|replicas): [34]/);
+  await user.look('next_step_taken');
+  await user.click('Why?');
+  await user.see('#remedies > b', 'bank');
+});
+
+// One of the two servers has two of the three partitions.
+const UNEVEN = `napkin: 1
+name: Uneven
+components:
+  users: {kind: clients, arrivals: {poisson: 180/s}, calls: jobs.publish}
+  jobs: {kind: queue, partitions: 3, consumers: [{call: mail.send, group: {}}]}
+  mail: {kind: service, replicas: 2, on: {send: [{work: 1ms}, {wait: 9ms}]}}
+run: {seed: 1, duration: 20s}
+`;
+
+task('the figure of one server says so, and the panel has the figure of its box', async user => {
+  assert.equal((await user.beginWith(UNEVEN)).verdict, 'Overloaded');
+  await user.see('#goals', /Objectives: 0(?! of)/);
+  await user.click('Why?');
+  await user.see('#remedies > b', /the busiest server of mail gets 1[012]\d\/s of the messages of jobs/);
+  await user.open('mail');
+  await user.see('#played-load', /At [\d.]+s, workers of the busiest server/);
+  assert.equal(await user.page.textContent('#played-load b'),
+    `${await user.page.textContent('[data-box=mail] .share')} busy`);
+  await user.see('#inspector .sum', /^mail, cores: /);
+  await user.page.locator('#played-load').scrollIntoViewIfNeeded();
+  await user.look('uneven');
+});
+
 task('a cache without a fallback gets one from its arrow, or as a remedy', async user => {
   const text = SMALL.replace(/^expect.*\n/m, '').replace('run:', '  memo: {kind: cache}\n  rows: {kind: sql}\nrun:')
     .replace('5ms}]', '5ms}, {call: memo.get, not_found: [{call: rows.read}, {call: memo.put}]}]');
@@ -119,7 +176,7 @@ task('on a phone, the first system loses its database late, and gets a replica d
   await user.click('Why?');
   await user.see('.remedy', 'Give rows a replica');
   await user.page.locator('#remedies summary').click();
-  await user.see('#remedies details', /For example, one.*A run without "kill rows/);
+  await user.see('#remedies details', /For example, one.*Confirmed: without the event "kill rows/);
   await user.lookTwice('remedies');
   await user.page.locator('.remedy', {hasText: 'Give rows a replica'}).click();
   await user.see('#contrast .after [data-of=outage]', /\ds$/);
@@ -178,7 +235,7 @@ task('the questions have buttons, and zones and the duration have fields', async
   await user.page.selectOption('#parameter', {label: 'a zone'});
   await user.click('Search');
   await answer(/survive.* zone/);
-  assert.doesNotMatch(await user.page.textContent('#capacity'), /so far/);
+  assert.doesNotMatch(await user.page.textContent('#capacity'), /so far/i);
   await user.page.locator('#asking summary').click();
   await user.look('asked');
 });

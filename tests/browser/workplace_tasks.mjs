@@ -80,8 +80,9 @@ task('a scenario opens with the files that it names', async user => {
 
 task('a long run shows its progress and stops', async user => {
   await user.visit();
-  await user.openFiles({'long.yaml': SMALL.replace('10s', '10h').replace('100/s', '300/s')});
-  await user.see('#details', /\d+%, [\d.]+ s simulated/);
+  await user.openFiles({'long.yaml': SMALL.replace('10s', '10h, skip_quiet: false').replace('100/s', '300/s')});
+  await user.see('#details', /[\d.]+ s simulated/);
+  await user.page.waitForFunction(() => document.getElementById('progress').value > 0);
   await user.click('Stop');
   await user.see('#status', 'Stopped');
   assert.equal((await user.after(() => user.openFiles({'small.yaml': SMALL}))).verdict, 'Met');
@@ -140,6 +141,7 @@ task('estimate, capacity and comparison answer', async user => {
   await user.beginSmall();
   await user.tab('Estimate');
   await user.see('#estimate', /web +busy +25%/);  // 100/s x 5ms / 2 cores
+  assert.doesNotMatch(await user.page.textContent('#estimate'), / -v\b|napkin plan/);
   await user.tab('Capacity');
   await user.click('Search');
   await user.page.frameLocator('#capacity iframe').getByText(/3\d\d\/s/).first().waitFor();  // full at 400/s

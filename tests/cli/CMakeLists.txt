@@ -157,6 +157,8 @@ napkin_add_sampled_test(CommandLine.AdvisesWhatAnEngineerWould
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/advice.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RemediesTryWhatTheUserWrote
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/remedies.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(CommandLine.AnswersHaveOneGrammar
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/screens.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.ReviewsSeeWhatTheObjectivesSee
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/reviewed_changes.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.HaveTheUsualProtections

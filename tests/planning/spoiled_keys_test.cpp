@@ -249,6 +249,8 @@ std::vector<Node> forms_of(const KeyInfo& key) {
   }
   if (type == ValueType::kObject) {
     forms.push_back(Node::map({}, {}));
+  } else if (key.value.element && !key.value.element->choices.empty()) {
+    forms.push_back(Node::list({Node::scalar(key.value.element->choices.front(), {})}, {}));
   } else if (type != ValueType::kBoolean && type != ValueType::kChoice) {
     forms.push_back(Node::scalar(
         format_quantity(key.value.unit, key.value.unit == QuantityKind::kRatio ? 0.25 : 4000), {}));

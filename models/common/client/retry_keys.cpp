@@ -98,7 +98,9 @@ void declare(Declaration<RetryKeys>& keys) {
       .at_least(1)
       .optional()
       .help("failures that cause a retry; default: all")
-      .setting();
+      .setting()
+      .add("[refused, reset]", "timeouts", "other failures reach the users")
+      .weakens();
   keys.duration("within", &RetryKeys::within)
       .more_than("0s")
       .help("the last retry begins at most this long after the call; default: no limit")

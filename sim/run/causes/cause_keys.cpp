@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/model/levers.h"
 #include "sim/run/causes/thresholds.h"
+#include "sim/stats/cause_queries.h"
 #include "sim/stats/decision_rules.h"
 #include "sim/stats/fullness.h"
 #include "sim/stats/phases.h"
@@ -55,7 +56,7 @@ void add_decision_keys(const SystemModel& model, const DecisionRule& rule, Cause
 }
 
 /// Some decisions are a race between two timers, which a somewhat longer time only makes rarer. The
-/// timer of the server must outlast the other one.
+/// timer of the server must outlast the other one. If it does not, these two keys come first.
 void advise_to_outlast(const SystemModel& model, Cause& cause) {
   struct Race {
     Holdup::Kind kind;
@@ -74,17 +75,24 @@ void advise_to_outlast(const SystemModel& model, Cause& cause) {
   const auto own = std::ranges::find_if(cause.keys, [&](const CauseKey& one) {
     return one.path.starts_with(server->key + ".") && one.path.ends_with(race->of_server);
   });
-  double longest = 0;
-  for (const CauseKey& one : cause.keys) {
-    const Parsed<Quantity> time = parse_quantity(one.value, QuantityKind::kDuration);
-    if (own != cause.keys.end() && one.path != own->path && one.path.ends_with(race->other) &&
-        time) {
-      longest = std::max(longest, time->value);
-    }
+  if (own == cause.keys.end()) {
+    return;
   }
-  if (longest > 0) {
-    cause.advice =
-        KeyChange{own->path, format_quantity(QuantityKind::kDuration, kLonger * longest)}.text();
+  const auto time_of = [](const CauseKey& one) {
+    return parse_quantity(one.value, QuantityKind::kDuration).value_or(Quantity{}).value;
+  };
+  const auto rival = std::ranges::max_element(cause.keys, {}, [&](const CauseKey& one) {
+    return one.path != own->path && one.path.ends_with(race->other) ? time_of(one) : -1;
+  });
+  if (rival != own && rival->path.ends_with(race->other) && time_of(*rival) > 0 &&
+      time_of(*rival) >= time_of(*own)) {
+    const double longer = round_to_digits(kLonger * time_of(*rival), 2);
+    cause.advice = KeyChange{own->path, format_quantity(QuantityKind::kDuration, longer)}.text();
+    const CauseKey first = *own;
+    const CauseKey second = *rival;
+    std::erase(cause.keys, first);
+    std::erase(cause.keys, second);
+    cause.keys.insert(cause.keys.begin(), {first, second});
   }
 }
 
@@ -157,15 +165,17 @@ void add_balances(const SystemModel& model, const RunResult& result, Cause& caus
   if (!others || is_tied_to_key) {
     return;
   }
-  const bool is_uneven =
-      cause.limit->level >= kAdvisedUse && kClearlyMore * *others <= cause.limit->level;
-  // Among so many instances that have time to spare, one is nearly always free.
-  constexpr std::int64_t kManyInstances = 6;
+  const bool is_lopsided = is_uneven(cause.limit->level, *others);
+  constexpr double kRarely = 1.0 / 3;
+  double all_are_busy = 1;  // the chance, if the other instances are independent
+  for (std::int64_t other = 1; owner != nullptr && other < owner->instances; ++other) {
+    all_are_busy *= *others;
+  }
   const bool has_free_ones = !cause.was_full && cause.stop.cause == TimeCause::kWaiting &&
-                             cause.limit->resource == kByCores.resource && *others < kAdvisedUse &&
-                             owner != nullptr && owner->instances >= kManyInstances &&
+                             cause.limit->resource == kByCores.resource && all_are_busy < kRarely &&
+                             owner != nullptr && owner->instances > 3 &&
                              owner->profile().are_instances_interchangeable;
-  if (!is_uneven && !has_free_ones) {
+  if (!is_lopsided && !has_free_ones) {
     return;
   }
   for (const Lever& lever : levers_of(model)) {
@@ -177,7 +187,7 @@ void add_balances(const SystemModel& model, const RunResult& result, Cause& caus
             nullptr;
     const bool chooses = is_in_front || (lever.component == cause.component && lever.is_written);
     const bool finds_free_ones = lever.text().starts_with("least_");
-    if (lever.key.ends_with(".balance") && chooses && (is_uneven || !finds_free_ones)) {
+    if (lever.key.ends_with(".balance") && chooses && (is_lopsided || !finds_free_ones)) {
       cause.use_of_others = others;
       add_once(cause.keys, CauseKey{lever.key, lever.text(), lever.origin == Origin::kDefault});
     }

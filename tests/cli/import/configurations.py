@@ -137,8 +137,8 @@ class Findings(Case):
         self.write("x.yaml", ONE_LOAD % ", {call: db.write}, {call: db.write}")
         self.calibrate(self.write("m.csv", "load,p50 (ms),p95 (ms)\n10/s,4,6\n"), status=(1,))
         said = self.napkin("plan", CALIBRATED, "--max", "load", status=(3,))
-        self.assertIn("No result: the model misses its evidence: at 10/s, the real p95 was 6ms", said)
-        self.assertNotIn("Handles", said)
+        self.assertIn("INCONCLUSIVE The model misses its evidence: at 10/s, the real p95 was 6ms", said)
+        self.assertNotIn("carries", said)
 
     def test_a_fit_that_matches_its_only_load_keeps_a_doubt(self) -> None:
         self.write("x.yaml", ONE_LOAD % "")
@@ -153,7 +153,7 @@ class Findings(Case):
                       self.create(web(), self.write("f.yaml", facts), table))
         self.assertIsNone(self.value("params.cpu_saving"))
         self.assertIn("web: cpu_seconds", self.napkin("plan", "x.yaml", "--max", "load", status=(3,)))
-        self.assertRegex(self.napkin("run", "x.yaml"), "Doubt: .*cpu_seconds")
+        self.assertRegex(self.napkin("run", "x.yaml"), "Caveat .*cpu_seconds")
 
 
 class Sources(Case):

@@ -320,7 +320,7 @@ class Facts(Case):
 
     def test_a_cpu_time_from_a_low_load_gives_a_lower_bound(self):
         self.write("x.yaml", QUEUE.replace("1ms to 6ms", "4ms").replace("60s", "10s") + "cpu_measured_at: {web: 20%}\n")
-        self.assertRegex(self.napkin("plan", "x.yaml", "--max", "load"), r"^The capacity is at least \d+/s")
+        self.assertRegex(self.napkin("plan", "x.yaml", "--max", "load"), r"Caveat The capacity is at least \d+/s")
         self.assertIn("no component",
                       self.napkin("validate", "x.yaml", "--set", "cpu_measured_at={wb: 20%}", status=(2,)))
 

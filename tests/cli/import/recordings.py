@@ -98,7 +98,7 @@ class Comparison(Folder):
 
     def test_further_queries_fail_in_each_format(self):
         said = self.compare(1, orders(2, queries=5), "--markdown=a.md", "--junit=a.xml")
-        self.assertRegex(said, '^FAILED: GET /orders now runs "select items" 5 times instead of once.*capacity')
+        self.assertRegex(said, '^FAILED GET /orders now runs "select items" 5 times instead of once.*capacity')
         self.assertIn("5 times instead of once", self.read("a.md"))
         self.assertIsNotNone(ElementTree.parse(self.folder / "a.xml").find(".//failure"))
         if not IS_SAMPLE:  # The sample of regressions.py reads the JSON.
@@ -107,7 +107,7 @@ class Comparison(Folder):
             self.assertTrue(0.05 < lowest < highest < 0.25, (lowest, highest))
 
     def test_a_slower_machine_is_no_regression(self):
-        self.assertRegex(self.compare(3, orders(2, slowness=1.5)), "^CANNOT TELL.*1.5.*machine or shared code")
+        self.assertRegex(self.compare(3, orders(2, slowness=1.5)), "^INCONCLUSIVE.*1.5.*machine or shared code")
         if not IS_SAMPLE:
             self.assertIn("5 times", self.compare(1, orders(2, queries=5, slowness=1.5)))
 

@@ -349,7 +349,7 @@ class Commands(InFolder):
         """The script keeps three instances of one core, and the load needs six."""
         self.write("own.lua", "function decide() end")
         self.write("test.yaml", scenario("size", "script: own.lua, from: 3"))
-        self.assertRegex(self.output("estimate", "test.yaml", "--load=1200/s", "--set=web.cores=1"),
+        self.assertRegex(self.output("estimate", "test.yaml", "-v", "--load=1200/s", "--set=web.cores=1"),
                          r"busy, at most +200%")
 
     def test_check_skips_no_time(self):
@@ -431,14 +431,14 @@ class AfterTheRun(InFolder):
     def test_run_has_a_doubt_about_a_number_that_it_has_not_reached(self):
         status, text = self.judged("run", "state.used <= with.quota", "{quota: 20k}")
         self.assertEqual(status, 0, text)
-        self.assertIn("Doubt: the run ends at 4s, but a counter or timer in the script of gate may reach 20000", text)
+        self.assertIn("Caveat The run ends at 4s, but a counter or timer in the script of gate may reach 20000", text)
 
     def test_a_modulus_is_no_threshold(self):
         for command in ("run", "check"):
             status, text = self.judged(command, "state.used % 1000003 > 0")
             self.assertEqual(status, 0, text)
             self.assertNotIn("may reach", text)
-            self.assertRegex(text, r"Doubt: The algorithm of gate was followed for \d")
+            self.assertRegex(text, r"Caveat The algorithm of gate was followed for \d")
 
     def test_check_follows_a_cheap_system_far_beyond_its_duration(self):  # 200/s x 2 kB fill 100 MB in 256 s
         status, text = self.judged("check", "2 * state.used <= with.mb * 1024", "{mb: 100}")

@@ -7,7 +7,7 @@ cd "$scratch" || exit 1
 expects() {
   local scenario=$1 pattern
   shift
-  ends 0 estimate "$source/scenarios/estimates/$scenario.yaml"
+  ends 0 estimate "$source/scenarios/estimates/$scenario.yaml" -v
   tr -s ' ' <out >squeezed
   for pattern in "$@"; do
     grep -q -- "$pattern" squeezed || fail "no line '$pattern' in the estimate of $scenario: $(cat out)"
@@ -32,7 +32,7 @@ components:
   rows: {kind: sql, cores: 2, read: 4ms}
 run: {seed: 1, duration: 100s}
 YAML
-ends 0 estimate shop.yaml --run --quiet
+ends 0 estimate shop.yaml --run --quiet -v
 tr -s ' ' <out >squeezed
 grep -q 'rows busy 20% 100/s x 4ms / 2 cores' squeezed || fail "no load of rows: $(cat out)"
 grep -q 'rows is full at 500/s, 5 times this load' squeezed || fail "no first limit: $(cat out)"
@@ -57,7 +57,7 @@ components:
   other: {kind: sql, machine: own, read: 4ms}
 run: {seed: 1, duration: 10s}
 YAML
-ends 0 estimate shared.yaml
+ends 0 estimate shared.yaml -v
 tr -s ' ' <out >squeezed
 grep -q 'box machines $119 2 m7g.large x $0.0816 an hour x 730h' squeezed || fail "no price of box: $(cat out)"
 grep -q 'total $119' squeezed || fail "other parts than box cost money: $(cat out)"

@@ -10,7 +10,7 @@ answers() {
   local status=$1 words=$2
   shift 2
   ends "$status" "$@"
-  cat out err | tr '\n' ' ' | grep -qE -e "$words" || fail "napkin $* does not say '$words': $(cat out err)"
+  cat out err | tr -s ' \n' ' ' | grep -qE -e "$words" || fail "napkin $* does not say '$words': $(cat out err)"
 }
 
 # scenario NAME OBJECTIVE: the components come from the standard input.
@@ -25,11 +25,13 @@ components:
   users: {kind: clients, arrivals: {poisson: 30/s}, calls: api.get, timeout: 500ms, retry: {retries: 2, backoff: immediate}}
   api: {kind: service, cores: 1, queue: 100, on: {get: [{work: {exponential: 20ms}}]}}
 YAML
-answers 1 '^Handles 1[3-9][.0-9]*/s .*A steady load of [34][0-9.]*/s holds' plan storm.yaml --max load --effort 0
+answers 1 '^The design carries 1[3-9][.0-9]*/s, .*A steady load of [34][0-9.]*/s holds' \
+  plan storm.yaml --max load --effort 0
 spike='users.arrivals.spikes=[{at: 3s, for: 2s, times: 4}]'
-answers 0 '^The cheapest fix is users.retry.budget=10%: .0 a month.* api.cores=' plan storm.yaml --fix --effort 0 \
+answers 0 '^Setting users.retry.budget=10% meets the objectives, at no cost.* api.cores=' \
+  plan storm.yaml --fix --effort 0 \
   --set "$spike" --set run.duration=40s --set 'expect=["error_rate(get, after 20s) < 2%"]'
-answers 0 '^Nothing to fix' plan storm.yaml --fix --for load=15/s
+answers 0 '^MET Nothing to fix' plan storm.yaml --fix --for load=15/s
 # Fewer retries are better here, so a miss with more of them rules nothing out.
 answers 0 'a month: api.cores=1, users.retry.retries=0' plan storm.yaml --min cost --effort 0 --vary api.cores=1 \
   --vary users.retry.retries=0..4 --set "$spike" --set 'expect=["error_rate(get, after 14s) < 2%"]'
@@ -41,7 +43,7 @@ components:
   users: {kind: clients, arrivals: {daily: {peak: "{load}"}}, calls: api.get}
   api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
 YAML
-answers 0 '^Handles [23][0-9.]*/s .*before the peak' plan day.yaml --max load --effort 0
+answers 0 '^The design carries [23][0-9.]*/s, .*before the peak' plan day.yaml --max load --effort 0 -v
 
 # By mean value analysis, 48 users wait less than 200ms.
 scenario closed 'mean(get) < 200ms' <<'YAML'
@@ -50,7 +52,7 @@ components:
   users: {kind: clients, population: "{n}", think_time: {exponential: 800ms}, calls: api.get}
   api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
 YAML
-answers 0 'Handles 4[3-8] ' plan closed.yaml --max n --effort 50000
+answers 0 '^The design carries 4[3-8], ' plan closed.yaml --max n --effort 50000
 
 scenario cold 'p90(get) < 50ms' <<'YAML'
 components:
@@ -58,7 +60,7 @@ components:
   cache: {kind: cache, cores: 1, get: 5ms, ttl: 5s, behind: {call: origin.get}}
   origin: {kind: service, on: {get: [{wait: 100ms}]}}
 YAML
-answers 1 'Handles 1[0-9][0-9]/s .*, but not the 5/s' plan cold.yaml --max load --effort 0
+answers 1 '^The design carries 1[0-9][0-9]/s, but not the lower 5/s' plan cold.yaml --max load --effort 0
 
 # 16 cores cost $0.6528 an hour; the price list has no machine with 64.
 scenario large 'p90(read) < 2s' <<'YAML'
@@ -66,8 +68,10 @@ components:
   users: {kind: clients, arrivals: {poisson: 50/s}, timeout: 5s, calls: db.read}
   db: {kind: sql, read: {exponential: 200ms}}
 YAML
-answers 0 'costs .477 a month: db.cores=16.*too large to have a price' plan large.yaml --min cost --vary db.cores=8,16,64
-answers 3 '^Cannot tell: with db.cores=64, there is no price for db' plan large.yaml --min cost --vary db.cores=8,64
+answers 0 'costs .477 a month: db.cores=16.*too large to have a price' \
+  plan large.yaml --min cost --vary db.cores=8,16,64 -v
+answers 3 '^INCONCLUSIVE With db.cores=64, there is no price for db' \
+  plan large.yaml --min cost --vary db.cores=8,64
 
 # The web servers are 60% busy, and t4g.small allows 20%. Only the xlarge type holds 20GB.
 scenario types 'error_rate(page) < 1%' <<'YAML'
@@ -96,8 +100,8 @@ components:
 YAML
 answers 2 'one key gets 60.8%' plan hot.yaml --max load --slice 1/4
 # The shard of the most popular key gets 61% of the reads.
-answers 1 ' 0 of 16 sampled cases.* NO +no end +- +[56][0-9]% of read unanswered.*A sample of 16' plan hot.yaml --survive db \
-  --effort 0
+answers 1 ' x db[^ ]* no end - [56][0-9]% of read unanswered.*A sample of 16' plan hot.yaml --survive db --effort 0 -v
+[ "$(grep -c '^  x  db' out)" -eq 16 ] || fail "not all of the 16 sampled cases fail: $(cat out)"
 
 # The line carries 25 replies per second, also if a slice has a quarter of the servers.
 scenario line 'error_rate(get) < 1%' <<'YAML'
@@ -107,7 +111,7 @@ components:
   users: {kind: clients, arrivals: {poisson: 10/s}, timeout: 10s, calls: far.get}
   far: {kind: service, region: b, replicas: 4, on: {get: [{respond: ok, bytes: 50kB}]}}
 YAML
-answers 0 'Handles 2[0-4][.0-9]*/s' plan line.yaml --max load --slice 1/4 --effort 20000
+answers 0 '^The design carries 2[0-4][.0-9]*/s' plan line.yaml --max load --slice 1/4 --effort 20000
 
 # Three servers get 122/s and serve 120/s. The verdict does not depend on the length of the run.
 scenario tight 'error_rate(get) < 2%' <<'YAML'
@@ -115,17 +119,20 @@ components:
   users: {kind: clients, arrivals: {poisson: 122/s}, timeout: 5s, calls: web.get}
   web: {kind: service, replicas: 4, cores: 1, on: {get: [{work: 25ms}]}}
 YAML
-answers 1 '^Does not survive' plan tight.yaml --survive 'web[0]' --effort 0
+answers 1 '^MISSED The design does not survive' plan tight.yaml --survive 'web[0]' --effort 0 -v
 mv out short
-ends 1 plan tight.yaml --survive 'web[0]' --effort 0 --set run.duration=10min
+ends 1 plan tight.yaml --survive 'web[0]' --effort 0 -v --set run.duration=10min
+edit out '/^  Next /s/ --duration 10min$//'  # the next command repeats the settings
 cmp out short || fail "the answer depends on run.duration"
 answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.yaml --out graph
 
 # A search that a budget stops still writes its report.
-answers 4 '^Unconfirmed, .* The search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
-  --exact --page page.html
-grep -q 'Unconfirmed' page.html || fail "the page is missing"
-answers 4 '^Unconfirmed, by arithmetic: without web.0., .* The search was stopped' plan tight.yaml --survive web --max-events 1k
+answers 4 '^INCONCLUSIVE The search was stopped.* So far, ' plan tight.yaml --max load --set run.duration=1y \
+  --max-wall 300ms --exact --page page.html
+grep -q 'The search was stopped' page.html || fail "the page is missing"
+grep -q 'So far, ' page.html || fail "the page lacks what was found so far"
+answers 4 '^INCONCLUSIVE The search was stopped.* So far, without web.0., [^(]*\(by arithmetic\)' \
+  plan tight.yaml --survive web --max-events 1k
 answers 4 '^No result: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
   --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"
@@ -139,6 +146,8 @@ YAML
 answers 0 '^The cheapest configuration' plan crowded.yaml --min cost --vary web.cores=1,2 -j 4 --max-memory 600MiB \
   --set 'run={duration: 6s, warm_up: 4s, replications: 4}'
 
+survives=' \+ web.0. [56][0-9]0ms'
+
 # The users try the silent server again every 12 s, and each time 300 ms of its requests fail. The last of
 # them waits 300 ms more, so the outage has about 600 ms. The share is 0.61%, give or take one of the 16 probes of a trial.
 scenario probed 'error_rate(get) < 1%' <<'YAML'
@@ -146,17 +155,19 @@ components:
   users: {kind: clients, arrivals: {poisson: 500/s}, calls: web.get, timeout: 300ms}
   web: {kind: service, replicas: 4, client: {timeouts: 3, probe: requests, eject_for: 12s}, on: {get: [{work: 1ms}]}}
 YAML
-answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.(5[6-9]|6[0-5]?)% still fail' plan probed.yaml --survive 'web[0]'
+answers 0 "$survives"' [34][0-9] 0.(5[6-9]|6[0-5]?)% still fail' plan probed.yaml --survive 'web[0]' -v
 
 # The first probe comes after a short trial has ended. A quarter of the requests fails for 0.3 s in every 30.3 s: 0.25%.
-answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s
-answers 1 '^Does not survive' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
+answers 0 "$survives"' [34][0-9] 0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' -v \
+  --set web.client.eject_for=30s
+answers 1 '^MISSED The design does not survive' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
   --set 'expect=[error_rate(get) < 0.1%]'
-answers 0 'sustains the load' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
+answers 0 'sustains the load' plan probed.yaml --survive 'web[0]' -v --set web.client.eject_for=30s \
   --set 'expect=[error_rate(get) < 0.1%]' --set web.client.probe=background
 # With 0.3 s in every 5.3 s it is 1.4%, although some periods of 10 s have only one probe.
-answers 1 'NO +[56][0-9]0ms .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=5s
-answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=2min
+answers 1 ' x web.0. [56][0-9]0ms .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' -v --set web.client.eject_for=5s
+answers 0 "$survives"' [34][0-9] 0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' -v \
+  --set web.client.eject_for=2min
 answers 0 'Not judged: .* again after 600s' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=10min
 
 # The same 0.25% with a balancer. Ejections that grow leave less than 0.1%, and their rare probes are no outage.
@@ -166,8 +177,8 @@ components:
   door: {kind: balancer, to: [web.get], timeout: 300ms, eject_for: 30s, eject: {after: [time_out], failures: 1}}
   web: {kind: service, replicas: 4, on: {get: [{work: 1ms}]}}
 YAML
-answers 0 'yes +[56][0-9]0ms +[0-9]+ +0.0[0-9]*% still' plan ejected.yaml --survive 'web[0]' --set door.eject.longest=5min
-answers 1 'NO +[56][0-9]0ms .*0.1%: 0.2' plan ejected.yaml --survive 'door[0]' --set users.timeout=300ms \
+answers 0 "$survives"' [0-9]+ 0.0[0-9]*% still' plan ejected.yaml --survive 'web[0]' -v --set door.eject.longest=5min
+answers 1 ' x door.0. [56][0-9]0ms .*0.1%: 0.2' plan ejected.yaml --survive 'door[0]' -v --set users.timeout=300ms \
   --set 'components.door={replicas: 4, eject_for: 1s, avoided_for: 30s, client: {timeouts: 1, probe: requests}}'
 
 # A breaker lets 20 of the 3,050 requests of each 30.5 s wait for the dead part: 0.66%.

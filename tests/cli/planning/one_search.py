@@ -1,5 +1,6 @@
 """one_search.py NAPKIN [CHECK...]: bills, fixes and plans of small systems, against arithmetic."""
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -91,8 +92,9 @@ def check_a_peak_is_rented():
     for words in ("The system</b>", 'img class="system"', "Cost by month", "Use of web (cores)", "us-east-1",
                   "CPU time of web.buy"):
         assert words in page, words
-    stopped = napkin(4, sale, "plan", "--max-events=1k")
-    assert all("Unconfirmed, by arithmetic: web.replicas=5" in text for text in (stopped.stdout, stopped.stderr))
+    stopped = napkin(4, sale, "plan", "--max-events=1k", "-v")
+    for text in (stopped.stdout, stopped.stderr):
+        assert re.search(r"So far. web\.replicas=5 may be enough[^.]* \(by arithmetic\)", " ".join(text.split())), text
 
 
 def check_availability_is_a_condition():
@@ -107,7 +109,8 @@ planning: {months: 2, vary: [web.replicas=1..3], faults: {web: {mtbf: 30d, mttr:
     assert [step["settings"] for step in answer(0, lonely, "plan")["steps"]] == [["web.replicas=2"]]
     assert answer(0, lonely, "plan", "--fix", "--availability")["fixes"][0]["settings"] == ["web.replicas=2"]
     text = napkin(1, lonely, "plan", "--set=planning.vary=[web.cores=1..2]").stdout
-    assert text.startswith("No allowed change meets the availability") and "Buy nothing" not in text, text
+    assert text.startswith("No purchase that this plan may choose meets the availability"), text
+    assert "Buy nothing" not in text, text
 
 
 def check_fixes():
@@ -152,8 +155,7 @@ def check_the_command_that_repeats_the_largest_load():
     scaled = WEB.replace("run:", """  scaler: {kind: controller, like: kubernetes_hpa, watch: utilisation(web),
            keep: 60%, change: web.replicas, from: 2, to: 8}
 run:""")
-    command = napkin(0, scaled, "plan", "--max=load", "--effort=0").stdout.split("Check: napkin check it.yaml")[1]
-    command = command.split("\n\n")[0]  # notices follow
+    command = napkin(0, scaled, "plan", "--max=load", "--effort=0").stdout.split("Next     napkin check it.yaml")[1]
     assert "web.replicas=8" in command, command
     napkin(0, scaled, "check", *command.replace("\\", "").split())
 

@@ -76,7 +76,7 @@ components:
 expect: [error_rate(put) < 1%]
 """
         self.assertIn("put also fails without any fault", self.plan(1, scenario, "--survive=web[0]"))
-        self.assertNotIn("without any fault", self.plan(1, scenario, "--survive=jobs"))
+        self.assertNotIn("without any fault", self.plan(1, scenario, "-v", "--survive=jobs"))
 
     def test_a_shrinking_backlog_is_survived(self):
         followed, = self.cases(0, DRAIN, "db.shard[0].primary")
@@ -100,9 +100,9 @@ expect: [error_rate(put) < 1%]
         self.assertTrue(600 <= case["outage_seconds"] <= 725, case)
 
     def test_a_no_names_its_rule_and_its_cause(self):
-        self.assertRegex(self.plan(1, WEB, "--survive=web[0]", "--set=users.retry={retries: 2}"),
-                         r"2\d% of get requests still take far longer.*own limit of 5%.*kept calling it.*With --fix")
-        self.assertIn("That misses error_rate(get) < 5%", self.plan(1, WEB, "--survive=web[0]"))
+        self.assertRegex(self.plan(1, WEB, "-v", "--survive=web[0]", "--set=users.retry={retries: 2}"),
+                         r"kept calling it.*2\d% of get requests still take far longer.*own limit of 5%.*Next .* --fix")
+        self.assertIn("That misses error_rate(get) < 5%", self.plan(1, WEB, "-v", "--survive=web[0]"))
 
     def test_a_count_includes_the_outage(self):
         case, = self.cases(1, DRAIN, "db.shard[0].primary", "--set=jobs.consumers[0].attempts=1",
@@ -156,15 +156,15 @@ class Agreement(Case):
         # 1,600 requests without a failure do not prove 0.1%.
         growth = WEB + "planning: {months: 2, growth: {per_month: 1%}, reserve: 0%, vary: [web.replicas=4..8]}"
         strict = "--set=expect=[error_rate(get) < 0.1%]"
-        self.assertRegex(self.plan(3, growth, strict, "--effort=0"), "^Today's fleet carries.*suggest.*Unproven")
-        self.assertRegex(self.plan(0, growth, strict), "^Buy nothing.*Runs confirm")
+        self.assertRegex(self.plan(3, growth, strict, "--effort=0"), "^Today's servers are enough.*Unproven.*suggest")
+        self.assertRegex(self.plan(0, growth, strict), "^Buy nothing.*simulations confirm")
 
     def test_no_answer_replaces_an_earlier_page(self):
         (self.folder / "page.html").write_text("Survives")
         document = json.loads(self.plan(3, WEB + "unknown: [the cores of web]", "--survive=web", "--json",
                                         "--page=page.html"))
         self.assertEqual((document["version"], document["question"]), (1, "survive"))
-        self.assertIn("No result", (self.folder / "page.html").read_text())
+        self.assertRegex((self.folder / "page.html").read_text(), r"(?s)no result</span>.*<h1>INCONCLUSIVE")
 
 
 class Stops(Case):
@@ -173,8 +173,8 @@ class Stops(Case):
         # Without any work, arithmetic knows no limit, and the search begins at the written load.
         for delay in (0.01,) if IS_SAMPLE else (0, 0.01, 0.02, 0.04):
             with self.start(WEB, "--max=load", "--set=web.replicas=2000", "--set=web.on.get=[{wait: 4ms}]", "-j1",
-                            env=os.environ | {"NAPKIN_NOTICES": "1"}) as process:
-                self.assertIn("met at 40/s", next(line for line in process.stderr if "so far" in line))
+                            "-v", env=os.environ | {"NAPKIN_NOTICES": "1"}) as process:
+                self.assertIn("met at 40/s", next(line for line in process.stderr if line.startswith("Trial:")))
                 time.sleep(delay)
                 process.send_signal(signal.SIGINT)
                 self.assertIn("so far: 40/s met", process.communicate()[0])
@@ -185,15 +185,15 @@ class Stops(Case):
         events, and three minutes are not. The budget ends the wait."""
         line = r"Requests still suffer without web\[\d\]\. Seeing whether that ends takes about \d[\d.]* \w+\."
         question = ("--survive=any 1 of web", "--set=load=1k/s", "--set=web.cores=4", "--set=users.timeout=1s",
-                    "--max-events=500k", "-j1")
+                    "--max-events=500k", "-j1", "-v")
         for options, count in (["--set=web.client.check.every=2h"], 1), ([], 0):
             with self.subTest(options), self.start(WEB, *question, *options) as process:
                 errors = " ".join(process.communicate()[1].split())
                 self.assertEqual((len(re.findall(line, errors)), process.returncode), (count, 4), errors)
 
     def test_a_budget_keeps_the_judged_cases(self):
-        self.assertRegex(self.plan(4, DRAIN, "--survive=any 1 of worker, db", "--max-events=100k", "-j1"),
-                         r"^Does not survive.*Only 1 of 3 cases were judged.*worker\[0\] NO")
+        self.assertRegex(self.plan(4, DRAIN, "--survive=any 1 of worker, db", "--max-events=100k", "-j1", "-v"),
+                         r"^MISSED The design does not survive.* [✗x] worker\[0\].*Only 1 of 3 cases were judged")
 
 
 unittest.main()

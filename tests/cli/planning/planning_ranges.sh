@@ -16,8 +16,10 @@ strongest, other = uncertain["inputs"]
 assert strongest["path"] == "web.on.page[0].work.exponential" and strongest["lowest"] == "3ms", strongest
 assert abs(other["at_lowest"] / other["at_highest"] - 1) < 0.03, other
 PYTHON
-ends 3 plan range.yaml --max load --for load=150/s --effort 500000 && says '^web.on.page\[0\].work.exponential *3ms'
+ends 3 plan range.yaml --max load --for load=150/s --effort 500000 -v &&
+  says '^  web.on.page\[0\].work.exponential *3ms'
 # 25ms of M/M/1 with two servers and 250/s: one server each is enough at 3ms, two at 5ms, and three at 7ms.
-ends 0 plan range.yaml --min cost --vary web.replicas=1..6 --for load=250/s --effort 500000 &&
-  says '^Over the ranges of the uncertain inputs, the answer is \$30 to \$89\. ' && says 'exponential *3ms *\$30 *7ms *\$89$'
+ends 0 plan range.yaml --min cost --vary web.replicas=1..6 --for load=250/s --effort 500000 -v &&
+  says '^  Caveat   Over the ranges of the uncertain inputs, the answer is \$30 to \$89\. ' &&
+  says 'exponential *3ms *\$30 *7ms *\$89$'
 ends 0 run range.yaml --quiet --out range && says 'range.yaml:5:.*3ms to 7ms stands for 5ms' err

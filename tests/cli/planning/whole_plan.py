@@ -71,7 +71,8 @@ def check_the_plan():
     near(plan["uncertain"][0]["at_highest"], 300 / 500, 0.12)
 
     headings = re.findall(r"<h2>(.*?)</h2>", Path("plan.html").read_text(encoding="utf-8"))
-    assert headings == re.findall(r"^## (.*)", Path("plan.md").read_text(encoding="utf-8"), re.M) and len(headings) == 7
+    assert headings == re.findall(r"^## (.*)", Path("plan.md").read_text(encoding="utf-8"), re.M)
+    assert len(headings) == 10, headings
 
     # The plan's own test is followed by another command.
     ends(0, "plan", "growing.yaml", "--survive", "zone", "--for", "load=240/s", "--set", "web.replicas=5")
@@ -89,10 +90,11 @@ def check_pandas():
 
 def check_impossible_plans():
     few_faults = "planning.faults={web: {mtbf: 0s}, zone: {mtbf: 0s}}"
-    says(ends(1, "plan", "growing.yaml", "--set", "planning.vary=[web.replicas=3..9]", "--set", few_faults),
-         r"^No allowed change carries the load from 2027-09 on: .*rows \(disk space\) needs")
-    says(ends(1, "plan", "growing.yaml", "--set", "rows.replicas=1", "--set", "planning.vary=[web.replicas=3..4]"),
-         r"^No allowed change carries the load of today: .*service does not return")
+    says(ends(1, "plan", "growing.yaml", "-v", "--set", "planning.vary=[web.replicas=3..9]", "--set", few_faults),
+         r"^No purchase that this plan may choose carries the load from September 2027 on\. "
+         r".*rows \(disk space\) needs")
+    says(ends(1, "plan", "growing.yaml", "-v", "--set=rows.replicas=1", "--set", "planning.vary=[web.replicas=3..4]"),
+         r"^No purchase that this plan may choose carries the load of today\. .*service does not return")
     says(ends(2, "plan", "growing.yaml", "--set", "planning.faults={wep: {mtbf: 1d}}"), 'did you mean "web"')
     says(ends(2, "plan", "growing.yaml", "--set", "params.idle=5", "--set", "planning.growth.of=idle"),
          'no component uses "idle"')
@@ -149,7 +151,7 @@ run: {duration: 20s, warm_up: 5s}
         near(lines["pg", "machines"], 492, 0.002)
         near(lines["redis", "machines"], 480, 0.002)
         assert "backups" in bill["left_out"]
-    total = re.search(r"total +(\S+)", ends(0, "estimate", "zones.yaml", "--run"))[1]
+    total = re.search(r"total +(\S+)", ends(0, "estimate", "zones.yaml", "--run", "-v"))[1]
     says(ends(0, "run", "zones.yaml", "--bill"), "total " + re.escape(total))
 
     own_list = source / "scenarios/planning/prices_eur.csv"

@@ -80,7 +80,7 @@ class Space(unittest.TestCase):
         self.assertRegex(too_large["warnings"][0], "needs 100GB of memory, and the largest machine")
 
     def test_rows_have_disks_in_the_bill(self) -> None:
-        self.assertIn("2 × 100GB", output_of(scenario_with("postgresql", {"it": self.ROWS}), "estimate"))
+        self.assertIn("2 × 100GB", output_of(scenario_with("postgresql", {"it": self.ROWS}), "estimate", "-v"))
 
     def test_a_stated_size_that_is_too_small_gives_a_warning_and_no_headroom(self) -> None:
         for size, fits in ("8GB", False), ("200GB", True):

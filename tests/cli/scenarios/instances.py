@@ -232,7 +232,7 @@ class Credits(unittest.TestCase):
     def test_tells_an_end_after_the_run(self):
         # 576 min / (1.3 - 0.4 vCPUs) = 10.7 h
         self.assertIn("After this run, at about 11h, the CPU credits of box end", self.machine("", 600).text)
-        self.assertIn("box.credits is full at 0.4/s", self.machine("", 600, command="estimate").text)
+        self.assertRegex(self.machine("", 600, command="estimate").text, r"busy full at .* box\.credits \d+% 0\.4/s")
         self.assertNotIn("credits", self.machine(", credits: {baseline: 100%}", 600).text)
 
     def test_slows_a_machine_to_its_baseline(self):

@@ -110,7 +110,7 @@ judges() {
     solves "$2" "$key.script=mine.lua"
   else
     checks 1 "$2" "$key.script=mine.lua"
-    grep '^MISSED' out | grep -qF -- "$1" || fail "$3 does not miss $1: $(cat out)"
+    grep '^  x  ' out | grep -qF -- "$1" || fail "$3 does not miss $1: $(cat out)"
   fi
 }
 

@@ -183,7 +183,7 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
         answer = answer.replace("rows.write", "rows.put").replace("rows.read", "rows.get")
         lost = self.round(1, "crash", answer.replace("edition: 2", ""))
         self.assertEqual(lost["fault"], "web[0]")
-        self.assertIn("readers → web", lost["story"][0])
+        self.assertIn("users → web", lost["story"][0])
         self.assertEqual([one["text"] for one in lost["lines"]], [lost["text"], *lost["story"]])
         cause, request = lost["lines"][:2]
         self.assertEqual((cause["moment_ns"], cause["components"][0]), (1.5e9, "web"))

@@ -172,7 +172,7 @@ class Advice(Case):
 
     def texts(self, scenario, *settings):
         for seed in SEEDS:
-            yield self.why(f"--seed {seed}", scenario, *settings)
+            yield self.why(f"-v --seed {seed}", scenario, *settings)
 
     def rankings(self, scenario, sample=("why", "fix")):
         """The remedies of why, and then those of --fix, with each seed. The sample asks only the named commands."""
@@ -246,7 +246,7 @@ class Advice(Case):
         for remedies in self.rankings(FAST_COPY, sample=["fix"]):
             self.assertEqual(list(values_of(remedies[0])), ["timeline[0].with.copy"])
         for text in self.texts(FAST_COPY):
-            self.assertIn("Fix: --set 'timeline[0].with.copy", text)
+            self.assertIn("fix now a month p99(read) timeline[0].with.copy=", text)
 
     def test_reads_may_go_to_the_replicas_during_a_failover(self):
         for found in self.whys(DRAWN):
@@ -267,11 +267,12 @@ class Advice(Case):
 
     def test_retries_through_an_outage_have_a_margin_and_state_their_wait(self):
         text = self.napkin(1, "why", ALL_DOWN)
-        self.assertRegex(text, r"retries=\d+ \(now 1; free\)\. Then error_rate\(view\) is 0(\.[0-7]\d*)?%")
+        self.assertRegex(text, r"now a month error_rate\(view\) .*retries=\d+ 1 free 0(\.[0-7]\d*)?%")
         self.assertRegex(text, r"But p99\(view\) is [\d.]+s instead of")
 
     def test_a_remedy_that_leaves_a_server_full_says_so(self):
-        self.assertNotRegex(self.napkin(1, "why", HOT_WRITES), r"^(?:(?!Fix:).)*Fix: --set db.read_from")
+        remedies = json.loads(self.napkin(1, "why --json", HOT_WRITES))["explained"][0]["remedies"]
+        self.assertNotIn("db.read_from", values_of(remedies[0]))
 
 
 unittest.main()

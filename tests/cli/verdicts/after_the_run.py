@@ -97,10 +97,10 @@ expect: [error_rate(view) < 0.1%]
             answer = self.napkin(3, "run", quota, begins)
             self.assertIn("the allowance of gate is spent after 2.3d", answer)
             self.assertIn("it is used 13 times as fast as it is renewed", answer)
-            self.assertNotIn("allowance", self.napkin(0, "run", quota, begins, "gate.limit=2.8M"))
+            self.assertNotIn("allowance", self.napkin(0, "run -v", quota, begins, "gate.limit=2.8M"))
             self.napkin(3, "run", quota, begins, "gate.limit=2.4M")
-        self.assertIn("gate.limit busy 50%", self.napkin(0, "estimate", quota, "gate.limit=5184k"))
-        self.assertRegex(self.napkin(0, "estimate", quota, "gate.limit=120", "gate.per=1min"), "gate.limit busy 84")
+        self.assertIn("gate.limit busy 50%", self.napkin(0, "estimate -v", quota, "gate.limit=5184k"))
+        self.assertRegex(self.napkin(0, "estimate -v", quota, "gate.limit=120", "gate.per=1min"), "gate.limit busy 84")
 
     def test_the_parts_are_as_busy_as_at_the_peak_of_the_day(self):  # the peak is 1.68 times the mean
         day = """
@@ -110,7 +110,7 @@ components:
 run: {duration: 4min}
 expect: [p99(view) < 100ms]
 """
-        answer = self.napkin(None, "plan --max load --effort 0", day)
+        answer = self.napkin(None, "plan --max load --effort 0 -v", day)
         full = re.search(r"web \d+% (\d+)% (\d+)%", answer)
         self.assertAlmostEqual(int(full[1]), 148, delta=12)
         self.assertAlmostEqual(int(full[2]), 148.5, delta=1)
@@ -168,7 +168,7 @@ expect: [error_rate(pass) < 2%]
         hours = float(re.search(r"is spent after ([\d.]+)h", self.napkin(3, "run", bucket))[1])
         self.assertAlmostEqual(hours, 9, delta=1.5)  # 2,400 a day of the 8,000 that the first day leaves
         self.checked(3, bucket)
-        self.assertNotIn("allowance", self.napkin(0, "run", bucket, "gate.limit=17k"))
+        self.assertNotIn("allowance", self.napkin(0, "run -v", bucket, "gate.limit=17k"))
         self.checked(0, bucket, "gate.limit=17k")
 
     def test_a_fleet_with_room_is_not_followed_for_its_busiest_server(self):  # 40 servers at 93%
@@ -361,7 +361,8 @@ class WhatNapkinKnows(Later):
 
     def test_the_arithmetic_of_a_replicated_log_agrees_with_its_run(self):
         self.checked(0, system("replicated_log"), effort="0")
-        self.assertRegex(self.napkin(0, "estimate", system("replicated_log")), r"full at (5\d{3}|6000|[56](\.\d+)?k)/s")
+        self.assertRegex(self.napkin(0, "estimate -v", system("replicated_log")),
+                         r"full at (5\d{3}|6000|[56](\.\d+)?k)/s")
 
     def test_one_lucky_placement_is_no_pass(self):
         self.assertGreaterEqual(self.checked(1, system("grpc"), "run.seed=4", effort="500k")["runs"], 5)
@@ -383,7 +384,7 @@ class OneJudge(Later):
                             "expect=" + json.dumps([objective]))
 
     def largest_load(self, status, name):
-        return float(re.search(r"Handles ([\d.]+)/s", self.napkin(status, "plan --max load", system(name)))[1])
+        return json.loads(self.napkin(status, "plan --max load --json", system(name)))["load"]
 
     @unittest.skipIf(IS_SAMPLE, "a slow search")
     def test_the_largest_load_fits_a_quota(self):  # 5,000 an hour for a key with 17% of the requests, and 1% may fail

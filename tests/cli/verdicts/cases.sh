@@ -1,5 +1,6 @@
 # cases.sh NAPKIN SOURCE: `check` runs a scenario once for each row of its table, and finds the capacity that a row expects.
 napkin=$1
+# shellcheck source=tests/cli/lib.sh
 . "${0%/*}/../lib.sh"
 cd "$scratch" || exit 1
 
@@ -60,8 +61,8 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s}
 expect: ["p99(get) < 20ms"]
 YAML
-ends 0 plan capacity.yaml --max load --seed 2 --effort 0
-read -r lowest highest < <(sed -n 's/^Handles \([0-9]*\)\/s (but not \([0-9]*\)\/s).*/\1 \2/p' out)
+ends 0 plan capacity.yaml --max load --seed 2 --effort 0 --json
+read -r lowest highest < <("$python" -c 'import json; it = json.load(open("out")); print(it["load"], it["highest"])')
 ends 0 check capacity.yaml --seed 2 --effort 0
 checked=$(sed -n 's/.*capacity(load) 770\/s +-15%  *\([0-9]*\)\/s.*/\1/p' out)
 [ -n "$checked" ] || fail "check prints no measured capacity: $(cat out)"

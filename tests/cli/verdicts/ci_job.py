@@ -163,7 +163,7 @@ assert run_action({"shop.yml": MET})[0] == 2
 # Only the base shows that an objective was loosened, or a design deleted.
 for service in (on_github, on_gitlab):
     assert service({})[0] == 2, service.__name__
-    for designs, wanted, word in ((MET, 0, "no design has changed"), ("p99(browse) < 2s", 1, "loosened"),
+    for designs, wanted, word in ((MET, 0, "No design has changed"), ("p99(browse) < 2s", 1, "loosened"),
                                   ({}, 1, "deleted")):
         status, folder = service(designs, older=MET)
         assert status == wanted and word in (folder / "verdicts.md").read_text(), (service.__name__, word, status)

@@ -118,7 +118,7 @@ expect: [p99(page) < 110ms, error_rate(page) < 0.5%]
 
     def test_a_fix_is_not_blamed_for_being_slower_than_a_lower_load(self):
         """Five workers are 82% busy, so their jobs take far longer than at the load that three can carry."""
-        text = self.napkin(0, "plan --fix --effort 300000", """
+        text = self.napkin(0, "plan --fix -v --effort 300000", """
 regions: {eu: {zones: 3}}
 components:
   users: {kind: clients, arrivals: {poisson: 7/s}, calls: web.buy, timeout: 30s}
@@ -128,7 +128,7 @@ components:
 run: {duration: 140s, warm_up: 20s, seed: 3}
 expect: [lag(jobs) < 1min]
 """)
-        self.assertTrue(text.startswith("The cheapest fix is worker.replicas=5:"), text)
+        self.assertTrue(text.startswith("Growing worker from 3 to 5 servers meets the objectives"), text)
         self.assertNotIn("p99(run)", text)
 
 

@@ -310,7 +310,7 @@ def idle_server_is_no_bottleneck(napkin):
         (pathlib.Path(folder) / "x.yaml").write_text(json.dumps(file), encoding="utf-8")
         text = subprocess.run([napkin, "plan", "-q", "x.yaml", "--max", "load"], cwd=folder, capture_output=True,
                               encoding="utf-8", timeout=120, check=True).stdout
-    assert "Handles" in text and "The bottleneck is web" not in text, text
+    assert text.startswith("The design carries") and "The bottleneck is web" not in " ".join(text.split()), text
 
 
 CASES = (cut_over_holds_the_writes, later_cut_over_is_no_remedy, liveness_probe_in_a_spike,

@@ -91,13 +91,13 @@ class Case(unittest.TestCase):
 class SeveralRuns(Case):
     def test_a_lucky_run_does_not_decide(self):
         self.ends(call("run", FLUSH), 0, "The objective holds in this run")
-        self.ends(call("check", FLUSH), 1, r"20 runs from seed 1.* 0% to 1\d(\.\d)?% in 20 runs; 1\d missed")
+        self.ends(call("check", FLUSH, "-v"), 1, r" 0% to 1\d(\.\d)?% in 20 runs; 1\d missed.* 20 runs from seed 1")
         self.ends(call("why", FLUSH), 1, "MISSED")
         spread = checked(FLUSH)["objectives"][0]["spread"]
         self.assertEqual((spread["lowest"], spread["runs"]), (0, 20))
 
     def test_the_effort_or_a_written_number_allows_fewer(self):
-        self.ends(call("check", FLUSH, "--effort", "0"), 0, "1 run with seed 1")
+        self.ends(call("check", FLUSH, "--effort", "0", "-v"), 0, "1 run with seed 1")
         self.assertEqual(checked(FLUSH, "--set=run.replications=1")["runs"], 1)
         self.assertEqual(checked(FLUSH, "--set=timeline=[]")["runs"], 1)
 
@@ -148,7 +148,7 @@ class Ranges(Case):
     def test_a_harmless_range_has_no_warning(self):
         answer = call("check", RANGE, "--set=rows.read=1ms to 3ms")
         self.ends(answer, 0, "same at both ends")
-        self.assertNotIn("warning", answer[2])
+        self.assertNotRegex(answer[2], "warning|Caveat")
 
 
 class Episodes(Case):
@@ -318,7 +318,7 @@ expect: [error_rate(save) < 50%]
         self.assertLessEqual(len([line for line in screen.splitlines()[:-1] if line]), 8, screen)
 
     def test_gaps_are_folded_and_the_details_have_them(self):
-        self.ends(call("run", self.TWO), 0, r"See -v for \d (more )?notes")
+        self.ends(call("run", self.TWO), 0, r"\d (more|remarks): -v")
         self.ends(call("run", self.TWO, "-v"), 0, "Large transactions")
 
     def test_it_names_the_next_command(self):

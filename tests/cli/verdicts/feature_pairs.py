@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import unittest
 
 from scenario_case import Case
@@ -80,20 +81,20 @@ class Pairs(Case):
 class LaterFleets(Pairs):
     def test_an_estimate_gives_the_limit_of_the_survivors(self):
         self.assertIn("Without web[0], web is full at 100/s", self.napkin(0, "estimate --kill web@10s", WEB))
-        self.assertNotIn("Without", self.napkin(0, "estimate", WEB))
+        self.assertNotIn("Without", self.napkin(0, "estimate -v", WEB))
 
     def test_a_capacity_is_not_averaged_over_the_time_before_a_loss(self):
-        answer = self.napkin(0, "plan --max load --effort 0 --kill web@15s", WEB, "expect=[p90(view) < 200ms]")
+        answer = self.napkin(0, "plan -v --max load --effort 0 --kill web@15s", WEB, "expect=[p90(view) < 200ms]")
         self.assertRegex(answer, r"web without web\[0\] \d+% (9\d(\.\d)?|10\d)/s 100/s")
 
     def test_why_says_that_the_written_load_was_multiplied(self):
-        self.assertRegex(self.napkin(1, "why --load 5x --duration 8s", WEB),
-                         r"poisson \(which this run multiplies by 5\) were [23]\d/s instead of 50/s")
+        self.assertRegex(self.napkin(1, "why -v --load 5x --duration 8s", WEB),
+                         r"poisson \(which this run multiplies by 5\) at [23]\d/s instead of 50/s")
 
     def test_a_merge_that_will_overload_its_store_is_not_met(self):
         self.assertEqual(self.notices(3, MERGE)["later_overload"], "invalid")
         self.assertIn("timeline, db is full at 130/s", self.napkin(0, "estimate", MERGE, "db.write=15.4ms"))
-        self.assertRegex(self.napkin(1, "plan --max load --effort 0", MERGE), r"Handles 1[12]\d/s")
+        self.assertRegex(self.napkin(1, "plan --max load --effort 0", MERGE), r"^The design carries 1[12]\d/s")
         self.assertIn("after the changes of the timeline, db would need 120% of its capacity",
                       self.napkin(0, "plan --fix --effort 0", MERGE))
 
@@ -106,7 +107,7 @@ class LaterFleets(Pairs):
         self.assertEqual(self.notices(0, MERGE, "load=50/s")["unfinished"], "doubt")
 
     def test_no_rate_is_advised_against_a_long_cut_over(self):
-        answer = self.napkin(1, "plan --move", JOBS, "db.rows=100M", "expect=[lag(jobs) < 3s]",
+        answer = self.napkin(1, "plan -v --move", JOBS, "db.rows=100M", "expect=[lag(jobs) < 3s]",
                              "timeline=[{at: 2s, do: db.reshard, with: {shards: 2, discovery_takes: 8s}}]")
         self.assertIn("The cause is the cut-over", answer)
         self.assertNotIn("plan with", answer)
@@ -118,7 +119,7 @@ class LaterFleets(Pairs):
 
 class Moves(Pairs):
     def test_no_rate_is_advised_if_the_remaining_servers_are_too_busy(self):
-        answer = self.napkin(1, "plan --move", MERGE, "load=100/s", "expect=[utilisation(db) < 60%]")  # 80% of two
+        answer = self.napkin(1, "plan -v --move", MERGE, "load=100/s", "expect=[utilisation(db) < 60%]")  # 80% of two
         self.assertNotIn("keeps the objectives", answer)
 
     def test_the_capacity_has_the_latency_of_the_later_servers(self):
@@ -126,7 +127,7 @@ class Moves(Pairs):
         answer = json.loads(self.napkin(1, "plan --max load --effort 0 --json", MERGE, "expect=[mean(write) < 32ms]"))
         self.assertTrue(60 < answer["load"] < 84, answer["load"])
         self.assertAlmostEqual(answer["parts"][0]["full_at"], 125, delta=1)
-        self.assertNotIn("no cause", self.napkin(None, "why", MERGE))
+        self.assertTrue(json.loads(self.napkin(None, "why --json", MERGE))["explained"])
 
     def test_each_verdict_has_the_latency_of_the_later_servers(self):
         # Four shards are 40% busy, with a mean of 21ms. Two are 80% busy: 16ms * (1 + 0.8 / 0.4) is 48ms.
@@ -155,17 +156,18 @@ class Moves(Pairs):
         # The last replica of a shard gets 75/s of 16ms. Before the merge, it would get half of that.
         reads = ("users.calls=db.read", "db={replicas: 3, read_from: replicas, read: 16ms}",
                  "expect=[p95(read) < 300ms]")
-        survive = ["plan", "--survive", "any 1 of db"]
+        survive = ["plan", "-v", "--survive", "any 1 of db"]
         text = self.napkin(1, survive, MERGE, *reads)
-        self.assertEqual(text.count("NO no end"), 4)
+        self.assertEqual(len(re.findall(r"[✗x] \S+ no end", text)), 4)
         # A promoted replica keeps its reads only until a write tells the callers of its new role.
         self.assertIn("Without db.shard[0].primary, the run has passed, but by arithmetic the replicas of db would "
                       "need 120% of its capacity", text)
-        self.assertIn("all 6 cases", self.napkin(0, survive, MERGE, *reads, "load=60/s"))
+        cases = json.loads(self.napkin(0, [*survive, "--json"], MERGE, *reads, "load=60/s"))["cases"]
+        self.assertEqual([one["verdict"] for one in cases], ["met"] * 6)
 
     def test_a_merge_that_is_rolled_back_leaves_all_shards(self):
         back = "timeline[+]={at: 4s, do: db.roll_back}"
-        self.assertNotIn("timeline, db is full", self.napkin(0, "estimate", MERGE, back))
+        self.assertNotIn("timeline, db is full", self.napkin(0, "estimate -v", MERGE, back))
         self.napkin(0, "check", MERGE, back)
 
     def test_a_comparison_does_not_pass_a_later_overload(self):
@@ -178,7 +180,7 @@ class Moves(Pairs):
 
     def test_a_trial_kills_no_removed_server(self):
         fewer = "sockets.replicas=4", "timeline=[{at: 1s, remove: {from: sockets, replicas: 2}}]", "load=50/s"
-        answer = self.napkin(0, ["plan", "--survive", "any 1 of sockets"], SOCKETS, *fewer)
+        answer = self.napkin(0, ["plan", "-v", "--survive", "any 1 of sockets"], SOCKETS, *fewer)
         self.assertIn("sockets[1]", answer)
         self.assertNotIn("sockets[2]", answer)
         self.napkin(1, ["plan", "--survive", "any 3 of sockets"], SOCKETS, *fewer)
@@ -191,7 +193,7 @@ class Moves(Pairs):
 
     def test_a_split_adds_no_capacity(self):
         self.assertNotIn("After the", self.napkin(
-            0, "estimate", MERGE, "db.replicas=2", "timeline[0].with={shards: 8, by: splitting}"))
+            0, "estimate -v", MERGE, "db.replicas=2", "timeline[0].with={shards: 8, by: splitting}"))
 
     def test_reads_from_a_promoted_replica_are_a_doubt(self):
         reads = "users.calls=db.read", "db={replicas: 3, read_from: replicas}", "expect=[p50(read) < 1s]"
@@ -209,7 +211,7 @@ class Moves(Pairs):
             "timeline[+]={at: 8s, set: users.rate_factor, to: 4}"))
 
     def test_an_overload_after_a_short_move_is_not_blamed_on_the_copy(self):
-        answer = self.napkin(1, "plan --move", MERGE, "db.rows=10k", "timeline[0].with={copy: 10MB/s, step: 0s}")
+        answer = self.napkin(1, "plan -v --move", MERGE, "db.rows=10k", "timeline[0].with={copy: 10MB/s, step: 0s}")
         self.assertIn("After the move, db is overloaded", answer)
         self.assertNotIn("slower copy", answer)
 
@@ -250,7 +252,7 @@ class Caches(Pairs):
 
     def test_the_puts_of_a_key_share_a_write(self):
         few = "users.key={uniform: {low: 0, high: 1000}}"  # one further put in the 10s after the first
-        self.assertIn("50/s × 15ms", self.napkin(0, "estimate", WRITE_BACK, few))
+        self.assertIn("50/s × 15ms", self.napkin(0, "estimate -v", WRITE_BACK, few))
         busy = self.measured(WRITE_BACK, "utilisation(db) < 90%", few, "run={warm_up: 40s, duration: 80s}")
         self.assertAlmostEqual(busy, 0.75, delta=0.04)
 
@@ -260,7 +262,7 @@ class Queues(Pairs):
         answer = self.napkin(1, "why", JOBS, "jobs={partitions: 1, consumers: [{call: worker.run, workers: 1}]}",
                              "users.arrivals={poisson: 10/s, spikes: [{at: 2s, for: 8s, times: 8}]}",
                              "expect=[lag(jobs) < 3s]")
-        self.assertRegex(answer, r"Fix: --set \S+(partitions|workers)=\S+ --set \S+(partitions|workers)=")
+        self.assertRegex(answer, r"\S+(partitions|workers)=\S+ \d+ and \S+(partitions|workers)=")
 
     def test_the_first_allowance_of_a_limiter_proves_nothing(self):
         gate = "components.gate={kind: limiter, per: 1min, limit: %d, to: [worker.run]}"
@@ -280,7 +282,7 @@ class Queues(Pairs):
     def test_the_member_with_the_most_partitions_is_full_first(self):
         group = "jobs.consumers=[{call: worker.run, workers: 1, group: {}}]"  # two of four: 25/s x 25.5ms
         self.assertAlmostEqual(self.measured(JOBS, "utilisation(jobs.workers) < 90%", group), 0.64, delta=0.05)
-        self.assertIn("full at 78/s", self.napkin(0, "estimate", JOBS, group))
+        self.assertIn("jobs.workers is full at 78/s", self.napkin(0, "estimate -v", JOBS, group))
         self.check(3, JOBS, group, "load=92/s", "run.duration=60s")
 
     def test_a_close_peak_gets_further_runs(self):

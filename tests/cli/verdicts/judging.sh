@@ -18,7 +18,11 @@ YAML
   printf '%s\n' "$@" >>"$file"
 }
 
-says() { grep -qF -e "$1" "${2-out}" || fail "it does not say '$1': $(cat out err)"; }
+# The words may be on several lines.
+says() { tr -s ' \n' ' ' <"${2-out}" | grep -F -e "$1" >/dev/null || fail "it does not say '$1': $(cat out err)"; }
+
+# marks MARKS: those of all lines of the table, in their order.
+marks() { [ "$(sed -n 's/^  \([+x?]\)  .*/\1/p' out | tr -d '\n')" = "$1" ] || fail "not the marks $1: $(cat out)"; }
 
 scenario good.yaml 'expect:' '  - p99(page) < 50ms' '  - rate(page) > 90/s'
 scenario missed.yaml 'expect:' '  - p99(page) < 1ms' '  - rate(page) > 90/s'
@@ -31,16 +35,16 @@ scenario surprise.yaml "claims: [{$claim, known: refuted}]"
 printf 'napkin: 1\nnmae: x\n' >bad.yaml
 
 # Each verdict has its status; of several the worst counts; every objective has its line.
-ends 0 check good.yaml && says 'MET' && says '2 met, 0 missed, 0 inconclusive, in 1 scenario'
-ends 1 check missed.yaml && says 'MISSED' && says '1 met, 1 missed'
+ends 0 check good.yaml && says 'MET Both objectives hold.' && marks ++
+ends 1 check missed.yaml && says 'MISSED' && marks x+
 ends 3 check empty.yaml && says 'INCONCLUSIVE' && says 'no samples'
-ends 0 check claim.yaml --set 'claims[0].value=5.3ms' && says 'CONFIRMED'
-ends 0 check claim.yaml --set 'claims[0].value=4.8ms' && says 'QUALIFIED'
-ends 1 check refuted.yaml && says 'REFUTED' && says 'it takes 5 ms (a book)' && says '% below the claimed value'
-ends 0 check known.yaml && says 'REFUTED' && says 'as expected'
+ends 0 check claim.yaml --set 'claims[0].value=5.3ms' && says '5.5ms confirmed'
+ends 0 check claim.yaml --set 'claims[0].value=4.8ms' && says '5.5ms qualified'
+ends 1 check refuted.yaml && says '5.5ms refuted' && says 'it takes 5 ms (a book)' && says '% below the claimed value'
+ends 0 check known.yaml && says '5.5ms refuted' && says 'claimed value, as expected'
 ends 1 check surprise.yaml && says 'known to be refuted'
 ends 2 check bad.yaml && says 'COULD NOT BE RUN' && says 'bad.yaml:2:1: error' err
-ends 3 check good.yaml empty.yaml good.yaml
+ends 3 check good.yaml empty.yaml good.yaml && says '4 met, 0 missed, 1 inconclusive, in 3 scenarios'
 ends 1 check good.yaml empty.yaml missed.yaml
 ends 2 check missed.yaml bad.yaml good.yaml && says 'MISSED' && says 'p99(page) < 50ms'
 ends 0 run refuted.yaml --quiet && says 'REFUTED' && says '50ms +-20%'  # a finding, not a failure

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import unittest
 
 from scenario_case import Case
@@ -108,11 +109,12 @@ expect: [p99(get) < 100ms]
     def test_a_stopped_search_keeps_its_best_answer(self):
         for question, finding in (("--max load", "web is full at 18800/s"),
                                   ("--survive zone", "without us.zone[0], no part is busier than web, at 81%"),
-                                  ("--fix --for load=20k/s", "web.replicas=59, at $"),
-                                  ("--min cost --vary web.replicas=20..40", "web.replicas=30, at $")):
+                                  ("--fix --for load=20k/s", "web.replicas=59 may be enough, at $"),
+                                  ("--min cost --vary web.replicas=20..40", "web.replicas=30 may be enough, at $")):
             with self.subTest(question):
                 command = f"plan {question} --max-events 1k"
-                self.assertTrue(self.napkin(4, command, FLEET).startswith("Unconfirmed, by arithmetic: " + finding))
+                self.assertRegex(self.napkin(4, command, FLEET),
+                                 rf"^INCONCLUSIVE .* So far, {re.escape(finding)}[^.]* \(by arithmetic\)")
                 self.assertFalse(self.json(4, command, FLEET)["best_so_far"]["has_run"])
 
     def test_a_slice_names_the_whole_system(self):
@@ -125,7 +127,7 @@ expect: [p99(get) < 100ms]
 
 class Estimates(Large):
     def test_a_ring_serves_reads_in_the_region_of_their_callers(self):
-        text = self.napkin(0, "estimate", """
+        text = self.napkin(0, "estimate -v", """
 regions: {east: {}, west: {}}
 links: [{between: [east, west], latency: 30ms}]
 components:
@@ -141,22 +143,24 @@ timeline: [{at: 5s, remove: {from: ring, nodes: 2, region: west}}]
 class Decisions(Large):
     def test_a_plan_gives_its_reason_its_bill_an_alternative_and_a_sign(self):
         """Two cores are 95% busy at 190/s. With the reserve, that is a load of 158/s, in the ninth month."""
-        text = self.napkin(0, "plan", GROWING)
-        self.assertRegex(text, r"^Grow web from 2 to 3 servers before 2027-09, for \$30 more a month; [^.]*\. "
-                               r"The reason: in 2027-09 the system must carry 19\d/s with its reserve, and without")
+        text = self.napkin(0, "plan -v", GROWING)
+        self.assertRegex(text, r"^Grow web from 2 to 3 servers before September 2027, for \$30 more a month\. ")
+        self.assertRegex(text, r"From September 2027 on, without the purchase, web would be 9\d% busy")
+        self.assertRegex(text, r"before September 2027\. Without that, at 19\d/s: web")
         self.assertRegex(text, r"The whole bill rises from [^:]*: \+\$30 for machines, \+\$[\d,]+ for what is paid")
-        self.assertIn("The next best choice is to use up the reserve, and buy only before 2027-12.", text)
-        self.assertRegex(text, r"Order when web passes 7[4-6]% at the daily peak, which the plan expects in 2027-08")
+        self.assertIn("The next best choice is to use up the reserve, and buy only before December 2027.", text)
+        self.assertRegex(text, r"Order when web is over 7[4-6]% busy at the daily peak, "
+                               r"which the plan expects in August 2027")
         self.assertIn("That is above the advised 70%", text)
 
     def test_a_stopped_plan_keeps_its_best_fleet(self):
         text = self.napkin(4, "plan --max-events 1k --page plan.html", GROWING)
-        self.assertIn("This plan is unfinished. The busiest month probably needs web.replicas=3.", text)
-        self.assertIn("This plan is unfinished", (self.folder / "plan.html").read_text())
+        self.assertRegex(text, r"^INCONCLUSIVE The search was stopped .* So far, web\.replicas=3 may be enough")
+        self.assertIn("INCONCLUSIVE: The search was stopped", (self.folder / "plan.html").read_text())
 
     def test_the_alternative_does_without_the_purchase(self):
         self.assertIn("The next best choice is to grow web from 1 to 2 cores each",
-                      self.napkin(0, "plan", GROWING, 'planning.vary=[web.replicas=2..4, "web.cores=1,2"]'))
+                      self.napkin(0, "plan -v", GROWING, 'planning.vary=[web.replicas=2..4, "web.cores=1,2"]'))
 
 
 if __name__ == "__main__":

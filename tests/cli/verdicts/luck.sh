@@ -54,8 +54,8 @@ for runs in 1 5; do
   ends 0 run restart.yaml --set "run.replications=$runs" --out "long$runs" --set params.down=3.25s
 done
 ends 3 compare short1 long1
-grep -q 'Try 5 replications' out || fail "other advice: $(tail -n 2 out)"
+grep -q 'Try 5 replications' out || fail "other advice: $(cat out)"
 ends 3 compare short1 long1 --json
 grep -q '"times_longer": 5,' out || fail "other advice in the JSON: $(grep times_longer out)"
 ends 1 compare short5 long5
-grep -q 'FAILED: error_rate(get)' out || fail "another verdict: $(tail -n 2 out)"
+grep -q '^FAILED  error_rate(get)' out || fail "another verdict: $(cat out)"

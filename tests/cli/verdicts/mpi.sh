@@ -48,6 +48,7 @@ same_everywhere() {
   "$napkin" "$@" --json -q -j 2 >two.json
   cmp one.json two.json || fail "threads change $*"
   on_two_ranks "$wanted" "$@" --json -q
+  for file in one.json out; do edit $file 's/tried [0-9,]* variants* in [0-9,]* runs* ([0-9,]* events)/tried/'; done
   diff -I '"\(events\|runs\|variants\)": [0-9]' one.json out || fail "ranks change $*"
 }
 

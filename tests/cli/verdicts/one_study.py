@@ -40,7 +40,7 @@ class Commands(Case):
 
 class Overload(Commands):
     def test_run_treats_it_as_check_does(self):
-        self.assertIn("INCONCLUSIVE web[0] is overloaded at the end", self.napkin(3, "run", design("overload")))
+        self.assertIn("INCONCLUSIVE web is overloaded at the end", self.napkin(3, "run", design("overload")))
         self.napkin(0, "run", design("overload"), "expect=[p99(view) > 1s]")
 
     def test_a_run_without_objectives_only_looks(self):
@@ -190,8 +190,8 @@ expect: [error_rate(pass) < 1%]
                 hour = f"users.arrivals.daily.start={start}"
                 self.napkin(0, "check", system, hour)
                 self.assertIn("80% busy", self.napkin(0, "run", system, hour))
-                self.assertRegex(self.napkin(0, "plan --max load --effort 0", system, hour),
-                                 r"gate \(limit\) \d+% 12[4-6]%")
+                self.assertRegex(self.napkin(0, "plan --max load --effort 0 -v", system, hour),
+                                 r"the limit of gate \d+% 12[4-6]%")
                 self.napkin(3, "check", system, hour, "gate.limit=480k")
 
     def test_a_limiter_may_cut_the_peak_within_the_objective(self):

@@ -212,7 +212,7 @@ def check_acceptance():
     for text in (old, "# Moved down\r\n" + old.replace("\n", "\r\n"), f"{SEARCH}: design # another design\n"):
         write({ACCEPTED: text})
         assert list(rows(gate(1)[SHOP])) == ["design"]
-    line = napkin(1, "compare", "--base=main", "designs").splitlines()[-1]
+    line, = (one for one in napkin(1, "compare", "--base=main", "designs", "-v").splitlines() if one.endswith("#"))
     write({ACCEPTED: old + line})
     assert f"{ACCEPTED}:2:" in napkin(2, "compare", "--base=main", "designs")
     write({ACCEPTED: old + line + " the shop has closed\n"})
@@ -305,7 +305,7 @@ def check_own_limits():
 
 def check_formats():
     propose(FLEET)
-    text = napkin(1, "compare", "--base=main", "designs", "--markdown=gate.md", "--junit=gate.xml")
+    text = napkin(1, "compare", "--base=main", "designs", "-v", "--markdown=gate.md", "--junit=gate.xml")
     assert text.startswith("FAILED") and f"{SHOP}: cost #" in text, text
     assert "| FAILED | cost |" in pathlib.Path("gate.md").read_text(encoding="utf-8")
     cases = {case.get("name"): case.find("failure") for case in ElementTree.parse("gate.xml").iter("testcase")}

@@ -167,9 +167,9 @@ class Remedies(Case):
         report = self.assert_offers(scenario("hash"), "front.balance")
         self.assertEqual(keys_of(self.shown(report)[0]), ["front.balance"])
         self.assertCountEqual(report["not_enough"], ["app.replicas", "users.timeout"])
-        text = self.napkin(1, "why", scenario("hash"))
+        text = self.napkin(1, "why -v", scenario("hash"))
         self.assertIn("the other instances were idle", text)
-        self.assertIn("(now consistent_hash; free)", text)
+        self.assertRegex(text, r"fix now a month \S+ front\.balance=\w+ consistent_hash free")
         self.assertNotIn("Weak setting", text)
 
     def test_slow_requests_have_missed_the_cache(self):
@@ -223,7 +223,7 @@ class Remedies(Case):
 
     def test_a_cold_start_is_not_blamed_for_the_harm_of_a_fault(self):
         self.napkin(0, "check --effort 0", KEPT_ERROR, "edge.warm=settled")
-        self.assertNotIn("cold start", self.napkin(1, "why", KEPT_ERROR))
+        self.assertNotIn("cold start", self.napkin(1, "why -v", KEPT_ERROR))
 
     def test_a_delayed_acknowledgement_is_a_cause(self):
         self.assertIn("Cause: web held back the rest of a request for about 41ms", self.napkin(1, "why", NAGLE))
@@ -251,15 +251,18 @@ class Remedies(Case):
 
     def test_a_replica_that_meets_the_objective_is_not_too_late(self):
         text = self.napkin(1, "why", TWO_LONE, 'timeline=[{at: 5s, kill: "api[0]"}]')
-        self.assertIn("api is a single point of failure. Fix: --set api.replicas=2", text)
+        self.assertIn("api is a single point of failure. fix now a month error_rate(get, after 10s) api.replicas=2",
+                      text)
 
     def test_a_search_without_a_remedy_offers_the_next_step(self):
         report = self.why(DEAD_END)
         self.assertEqual(self.shown(report), [])
         (step,) = report["next_step"]["settings"]
         self.assertRegex(step, r"^web\.(cores|replicas)=[34]$")
-        self.assertRegex(self.napkin(1, "why", DEAD_END), r"Next step: --set web\..* What remains: .*bank")
-        self.assertRegex(self.napkin(1, "plan --fix", DEAD_END), r"Next step: web\.(cores|replicas)=")
+        self.assertRegex(self.napkin(1, "why", DEAD_END),
+                         r"removes the first cause.* What remains: .*bank.* Next napkin why x.yaml --set web\.")
+        self.assertRegex(self.napkin(1, "plan --fix", DEAD_END),
+                         r"Next napkin why x.yaml --set web\.(cores|replicas)=")
 
     @costly
     def test_several_full_tiers_are_mended_without_objectives(self):

@@ -79,7 +79,7 @@ class Review(Case):
 
     def test_a_percentile_among_failures_is_not_compared(self):
         self.propose(SMALL, "work: 8ms", "work: 7.9ms")
-        self.assertIn("not compared p99(get) failed failed", self.compare(0))
+        self.assertIn("not compared p99(get) failed failed", self.compare(0, "-v"))
         self.assertEqual(unpassed(self.compare(3, "--json", "--fail-if=p99(get) > +10%")), ["p99(get)"])
 
     def test_a_limit_takes_any_measure(self):
@@ -136,7 +136,7 @@ class Review(Case):
 
     def test_the_summary_has_costs_and_improvements(self):
         self.propose(SMALL, "replicas: 3", "replicas: 9", "work: 8ms", "work: 4ms")
-        text = self.compare(1, "--junit=gate.xml")
+        text = self.compare(1, "-v", "--junit=gate.xml")
         self.assertIn("Changed: web.replicas from 3 to 9; web.on.get[0].work from 8ms to 4ms.", text)
         self.assertRegex(text, r"Cost a month: web from \$89\S* to \$268\.")
         self.assertIn("better p50(get)", text)

@@ -141,7 +141,7 @@ class Caches(Steady):
             self.assertIn("stated_hits", self.notices(None, ASIDE, *settings))
 
     def test_no_shorter_ttl_is_advised_against_a_stated_ratio(self):
-        text = self.napkin(1, "why", ASIDE, "memo={kind: cache, hit_ratio: 95%, ttl: 1h}", "run.duration=4s",
+        text = self.napkin(1, "why -v", ASIDE, "memo={kind: cache, hit_ratio: 95%, ttl: 1h}", "run.duration=4s",
                            "timeline=[{at: 1s, do: memo.clear}]")
         self.assertIn("db.cores", text)
         self.assertNotIn("memo.ttl", text)
@@ -158,7 +158,7 @@ class Caches(Steady):
 
 class Fleets(Steady):
     def test_an_estimate_follows_the_autoscaler(self):
-        self.assertIn("app is full at 80/s", self.napkin(0, "estimate", PODS))
+        self.assertIn("app is full at 80/s", self.napkin(0, "estimate -v", PODS))
         self.assertAlmostEqual(self.line("app", "busy", PODS, "load=30/s", "app.replicas=9")["value"], 0.5)
 
     def test_pods_above_the_maximum_go_at_once_and_are_no_fix(self):

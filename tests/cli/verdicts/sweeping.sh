@@ -17,7 +17,7 @@ YAML
 grid=(--vary web.replicas=1..3 --vary 'users.arrivals.poisson=100/s,180/s')
 
 ends 0 sweep small.yaml "${grid[@]}" --out whole -j 2 -q && says '^ *1 *180/s *MISSED' && says '^ *3 *100/s *met' &&
-  says '6 points, 5 replications'
+  says '^5 of 6 points meet' && says '^  Runs  *5 for each point'
 [ "$(wc -l <whole/sweep.jsonl)" = 7 ] && grep -q '^3,180/s,p99(page),ns,' whole/sweep.csv || fail "$(cat whole/*)"
 
 # In parts, with another number of threads.

@@ -58,13 +58,15 @@ class Draws(Case):
         self.assertLess(max(one["lowest"] for one in means), min(one["highest"] for one in means))
 
     def test_a_lasting_draw_is_named_until_replications_cover_it(self):
+        def check(*settings):
+            return call("check", "world", "timeline=[]", *settings, options=["-v"])
+
         # The median is about 17 ms, so no draw can take it to a second.
-        self.assertNotIn("answers of DNS", call("check", "world", "timeline=[]", "expect=[p50(page) < 1s]")[2])
-        steady = ("timeline=[]", "expect=[p50(page) < 30ms]")
-        self.ends(call("check", "world", *steady, "run.replications=1"), 0,
-                  "The intervals leave out the cached answers of DNS")
-        self.assertNotIn("answers of DNS", call("check", "world", *steady)[2])  # check adds replications
-        self.assertNotIn("answers of DNS", call("check", "world", *steady, "run.replications=5")[2])
+        self.assertNotIn("answers of DNS", check("expect=[p50(page) < 1s]")[2])
+        steady = "expect=[p50(page) < 30ms]"
+        self.ends(check(steady, "run.replications=1"), 0, "The intervals leave out the cached answers of DNS")
+        self.assertNotIn("answers of DNS", check(steady)[2])  # check adds replications
+        self.assertNotIn("answers of DNS", check(steady, "run.replications=5")[2])
 
 
 class Windows(Case):
@@ -120,7 +122,8 @@ class Unjudged(Case):
         self.assertAlmostEqual(result["expectations"][0]["value"], 950, delta=1)
         self.assertIn(result["expectations"][0]["value"],
                       [one["value"] for one in result["values"] if one["name"] == "wrong_answers(screens)"])
-        self.ends(call("check", "unjudged_end", "timeline=[{at: 25s, pause: sockets, for: 10s}]"), 0, "1 met")
+        self.ends(call("check", "unjudged_end", "timeline=[{at: 25s, pause: sockets, for: 10s}]"), 0,
+                  "MET The objective holds")
         self.ends(call("check", "unjudged_end", "screens.stale_for=1h"), 3, "could not judge 950 of its messages")
 
     def test_an_overload_is_no_success_unless_it_is_expected(self):

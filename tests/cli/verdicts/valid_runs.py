@@ -244,7 +244,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
             for notice in checked["notices"]:
                 self.assertTrue(notice["text"] in html.unescape(text.replace("\\", "")), (name, notice))
         self.assertRegex(self.napkin(0, "check", WEB, *settings),
-                         "See -v for 1 more note. .* but napkin ignores front.limit_req")
+                         "but napkin ignores front.limit_req.* Caveat .* 1 more: -v")
 
     def test_searches_keep_the_notices_of_their_runs(self):
         for command, work in (("plan --max load", 20), ("plan --min cost --vary web.replicas=2..3", 20),
@@ -261,8 +261,9 @@ class Outages(Case):
                                "db.replicas=2", "db.fail_over_after=90s", "expect=[p50(write) < 1s]")
 
         self.assertRegex(survive(0, ""),
-                         r"^Survives the loss of any 1 of db, but only after an outage of \d\ds .*Cause")
-        self.assertRegex(survive(1, " within 30s"), "^Does not survive.*Cause")
+                         r"^MET The design survives the loss of any 1 of db, but only after an outage of up to \d\ds\. "
+                         r".*Cause")
+        self.assertRegex(survive(1, " within 30s"), "^MISSED The design does not survive.*Cause")
         survive(0, " within 3min")
         survive(2, " within reason")
 
@@ -304,7 +305,8 @@ class Comparisons(Case):
     def test_they_lead_with_what_users_notice_most(self):
         failing = WEB.replace("{work: 2ms}",
                               "{work: 2ms}, {branch: [{share: 17%, steps: [{fail: unavailable}]}, {share: 83%}]}")
-        self.assertRegex(self.napkin(1, "compare", failing, "web.on.view=[{work: 4ms}]"), "^0% of view requests fail")
+        self.assertRegex(self.napkin(1, "compare", failing, "web.on.view=[{work: 4ms}]"),
+                         r"^FAILED [^.]*\. 0% of view requests fail")  # the first sentence after the verdict
 
 
 unittest.main()

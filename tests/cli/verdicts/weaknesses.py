@@ -180,9 +180,9 @@ class Weaknesses(unittest.TestCase):
                                     command="check").returncode, 0)
 
     def test_fix_has_the_same_remedy_and_tells_it_at_once(self):
-        done = napkin(EJECTED, "--fix", command="plan")
-        self.assertIn("The cheapest fix is memory=", done.stdout)
-        self.assertIn("Confirmed, the best so far: memory=", done.stderr)
+        done = napkin(EJECTED, "--fix", "-v", command="plan")
+        self.assertRegex(done.stdout, r"^Setting memory=\S+ meets the objectives")
+        self.assertRegex(done.stderr, r"So far: memory=\S+ is enough")
 
     def test_a_protection_can_be_switched_off(self):
         for setting in "proxy.eject=null", "proxy.eject_for=0s":
@@ -239,7 +239,7 @@ class Weaknesses(unittest.TestCase):
 
     def test_a_change_that_helps_is_named_although_it_is_not_enough(self):
         self.assertRegex(" ".join(napkin(ONLY_A_PART).stdout.split()),
-                         r"A change of web\.(cores|replicas) \(now 1\) helps most")
+                         r"web\.(cores|replicas)=2 \([^)]*\) removes the first cause, but is not enough")
 
     def test_a_cure_that_ends_the_harm_replaces_one_that_thins_it(self):
         for found in explained(NO_REPLICA):

@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -48,19 +49,20 @@ def why(text, status, *arguments, command="why"):
 assert (found["cause"]["kind"], found["cause"]["address"], found["cause"]["caller"]) == ("stale_view", "api[1]", "web")
 assert [(trial["without"], trial["confirms"]) for trial in found["trials"]] == [("kill api[1]", True), ("", True)]
 assert "waiting in vain for an answer from api[1]" in " ".join(found["story"])
-lines = why(SYSTEM, 1).splitlines()
-assert max(map(len, lines)) <= 80
-assert lines[-2].startswith('Doubt: "slow web[0]" changed nothing')  # web has no work
-assert len([line for line in lines[:-2] if not line.startswith(("    ", "  Fix:"))]) <= 8
-assert 1 <= len([line for line in lines if line.startswith("  Fix:")]) <= 3
+screen = why(SYSTEM, 1)
+assert max(map(len, screen.splitlines())) <= 80
+headline, evidence, fixes, labels = screen.split("\n\n")
+assert labels.startswith('  Caveat   "slow web[0]" changed nothing')  # web has no work
+assert len([line for line in f"{headline}\n{evidence}\n{labels}".splitlines() if not line.startswith("    ")]) <= 8
+assert 1 <= len(re.findall(r"  (free|price unknown|[+-]\$\S+)  ", fixes)) <= 3  # each fix has one price
 
 (found,) = json.loads(why(LOSSES, 1, "--json"))["explained"]
 assert found["cause"]["kind"] == "unsure"
 assert [other["component"] for other in found["cause"]["others"]] == ["db"]
 assert {trial["without"]: trial["confirms"] for trial in found["trials"]} == {"kill log": False, "kill db": True}
 
-assert "no cause to explain" in " ".join(why(SYSTEM, 0, "--set", "timeline=[]").split())
-assert "Confirmed: without" in why(SYSTEM, 0, "--set", "expect=[]")
-assert "Confirmed" not in why(SYSTEM, 4, "--max-events", "1000")
+assert json.loads(why(SYSTEM, 0, "--json", "--set", "timeline=[]"))["explained"] == []
+assert "Confirmed: without" in why(SYSTEM, 0, "-v", "--set", "expect=[]")
+assert "Confirmed" not in why(SYSTEM, 4, "-v", "--max-events", "1000")
 assert "api.client.check" in why(SYSTEM, 0, "--fix", command="plan")
 assert not why(SYSTEM, 2, "--set", "api.replicas=many")

@@ -41,9 +41,10 @@ TEST(TerminalSummary, LooksLikeThis) {
   EXPECT_EQ(terminal_summary(result, {.folder = "results/peak"}),
             R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%. This is one run;
 other seeds may differ.
-The busiest part is the primary of threads shard 1, 82% busy. At p99,
-send_message takes about 99ms: 61% waiting for threads, 25% work at threads, 10%
-work at api, 4% network.
+
+  The busiest part is the primary of threads shard 1, 82% busy. Time of
+  send_message at p99: 61% waiting for threads, 25% work at threads, 10% work at
+  api, 4% network.
 
   20.0s  The primary of threads shard 1 died. For 1s, 7 send_message requests
          failed.
@@ -146,13 +147,6 @@ TEST(TerminalSummary, HasADetailedPart) {
     EXPECT_THAT(text, HasSubstr(part));
     EXPECT_THAT(terminal_summary(example_result()), Not(HasSubstr(part)));
   }
-}
-
-TEST(TerminalSummary, AddsTheSpeedOfThisMachineOnlyIfGiven) {
-  const RunPerformance performance{.events_per_second = 3'123'456.0};
-  EXPECT_THAT(terminal_summary(example_result(), {}, performance),
-              EndsWith("12,345,678 events, 3.12M/s\n"));
-  EXPECT_THAT(terminal_summary(example_result()), EndsWith("12,345,678 events\n"));
 }
 
 TEST(TerminalSummary, CarriesNoMeaningByColourAlone) {

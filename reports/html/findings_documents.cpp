@@ -1,38 +1,30 @@
-#include "reports/planning/findings.h"
-
+// An answer as a page, and as Markdown.
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/files/digest.h"
 #include "reports/files/json.h"
+#include "reports/findings.h"
+#include "reports/html/chart.h"
 #include "reports/html/markup.h"
 #include "reports/html/page.h"
 #include "reports/html/system_files.h"
+#include "reports/html/system_picture.h"
 #include "reports/markdown.h"
-#include "reports/text/sparkline.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/base/terminal_text.h"
-#include "sim/base/text.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
 namespace {
 
-/// Escapes a command for the output, but keeps its continuation lines.
-template <class Escape>
-std::string command_text(std::string_view command, std::string_view indent, Escape escape) {
-  std::string text = escape(take_until(command, " \\\n"));
-  while (!command.empty()) {
-    text += fmt::format(" \\\n{}{}", indent, escape(take_until(command, " \\\n")));
-  }
-  return text;
-}
-
-std::string command_text(std::string_view command, std::string_view indent) {
-  return command_text(command, indent, [](std::string_view line) { return printable(line); });
+/// Only a command may continue on another line.
+std::vector<std::string> lines_to_copy(const std::string& text) {
+  constexpr std::size_t kColumns = 76;
+  return text.starts_with("napkin ") ? command_lines(text, kColumns) : std::vector{text};
 }
 
 /// As browser/report/still.ts declares it.
@@ -68,33 +60,15 @@ std::string picture_markup(const html::SystemPicture& picture) {
 
 }  // namespace
 
-void Findings::add(Kind kind, const std::string& text, Shown shown) {
-  if (!text.empty()) {
-    parts_.push_back({.kind = kind, .text = text, .shown = shown});
-  }
-}
-
-void Findings::qualify(const std::string& clause) {
-  if (!clause.empty() && !parts_.empty()) {
-    Part* const claim = find_in(parts_, true, &Part::is_claim);
-    (claim != nullptr ? *claim : parts_.front()).text += " However, " + clause + ".";
-  }
-}
-
-void Findings::add(Table table, Shown shown) {
-  if (!table.empty()) {
-    parts_.push_back({.kind = Kind::kTable, .table = {std::move(table)}, .shown = shown});
-  }
-}
-
 void Findings::add(std::vector<html::Chart> charts) {
+  std::string figures;
   for (html::Chart& chart : charts) {
     chart.is_small = charts.size() > 2;
+    figures += html::chart_markup(chart);
   }
-  if (!charts.empty()) {
-    parts_.push_back(
-        {.kind = Kind::kCharts, .charts = std::move(charts), .shown = Shown::kInDocuments});
-  }
+  parts_.push_back({.kind = Kind::kCharts,
+                    .shown = Shown::kInDocuments,
+                    .markup = charts.size() > 2 ? html::chart_grid(figures) : figures});
 }
 
 void Findings::add(const html::SystemPicture& picture) {
@@ -104,33 +78,32 @@ void Findings::add(const html::SystemPicture& picture) {
                     .markup = picture_markup(picture)});
 }
 
-std::string Findings::text(const SummaryOptions& options) const {
-  std::string text;
-  Kind before = Kind::kSentence;
+std::vector<Findings::Part> Findings::parts_of_document() const {
+  std::vector<Part> foot =
+      collected(caveats_, [](const std::string& one) { return Part{.text = one}; });
+  for (const std::string& remark : remarks_) {
+    foot.push_back({.kind = Kind::kNote, .text = remark});
+  }
+  for (const Labelled& line : labelled_) {
+    foot.push_back({.kind = Kind::kNote, .text = line.label + ": " + line.text});
+  }
+  if (!next_.empty()) {
+    foot.push_back({.kind = Kind::kVerbatim, .text = next_});
+  }
+  std::vector<Part> parts;
   for (const Part& part : parts_) {
-    if (part.shown != Shown::kEverywhere) {
-      continue;
-    }
-    const bool is_apart = part.kind != before || part.kind == Kind::kTable;
-    text += is_apart && before != Kind::kHeading ? "\n" : "";
-    before = part.kind;
-    if (part.kind == Kind::kHeading) {
-      text += coloured(printable(part.text), Colour::kBold, options.colour) + "\n";
-    } else if (part.kind == Kind::kTable) {
-      text += part.table.front().render(
-          {.width = options.width, .colour = options.colour, .lines_max = options.lines_max});
-    } else if (part.kind == Kind::kCommand) {
-      text += command_text(part.text, "") + "\n";  // not wrapped, to be copied
-    } else {
-      text += wrap(printable(part.text), options.width) + "\n";
+    if (part.kind == Kind::kCaveats) {
+      parts = joined(std::move(parts), std::exchange(foot, {}));
+    } else if (part.shown != Shown::kInBrief && part.kind != Kind::kLines) {
+      parts.push_back(part);
+      parts.back().text = (part.time.empty() ? "" : part.time + ": ") + part.text;
     }
   }
-  return options.ascii ? drawn_in_ascii(text) : text;
+  return joined(std::move(parts), foot);
 }
 
 std::string Findings::markup_of(const Part& part, bool is_in_first_section) {
   const std::string text = html::escaped(part.text, 2000);
-  std::string figures;
   switch (part.kind) {
     case Kind::kSentence:
       return fmt::format("<p{}>{}</p>\n", is_in_first_section ? " class=\"lead\"" : "", text);
@@ -140,27 +113,28 @@ std::string Findings::markup_of(const Part& part, bool is_in_first_section) {
       return fmt::format("<p class=\"how\">{}</p>\n", text);
     case Kind::kHeading:
       return fmt::format("</section>\n<section class=\"findings\"><h2>{}</h2>\n", text);
-    case Kind::kCommand:
-      return fmt::format("<pre>{}</pre>\n", command_text(part.text, "", [](std::string_view line) {
-                           return html::escaped(line, 2000);
-                         }));
+    case Kind::kVerbatim:
+      return fmt::format(
+          "<pre>{}</pre>\n",
+          fmt::join(collected(lines_to_copy(part.text),
+                              [](const auto& line) { return html::escaped(line, 2000); }),
+                    "\n"));
+    case Kind::kLines:
+    case Kind::kCaveats:
     case Kind::kPicture:
-      return part.markup;
     case Kind::kCharts:
-      for (const html::Chart& chart : part.charts) {
-        figures += html::chart_markup(chart);
-      }
+      break;
   }
-  return part.charts.size() > 2 ? html::chart_grid(figures) : figures;
+  return part.markup;
 }
 
 std::string Findings::page(const std::string& name, const std::string& about, bool is_bad) const {
-  std::string body = "<section class=\"findings\">";
+  std::string body = fmt::format("<section class=\"findings\"><h1>{}</h1>\n",
+                                 html::escaped(whole_headline(), 1000));
   bool is_in_first_section = true;
-  for (const Part& part : parts_) {
+  for (const Part& part : parts_of_document()) {
     is_in_first_section = is_in_first_section && part.kind != Kind::kHeading;
-    body += &part == &parts_.front() ? fmt::format("<h1>{}</h1>\n", html::escaped(part.text, 1000))
-                                     : markup_of(part, is_in_first_section);
+    body += markup_of(part, is_in_first_section);
   }
   return html::page_markup({.title = name + ": " + about,
                             .name = name,
@@ -170,12 +144,13 @@ std::string Findings::page(const std::string& name, const std::string& about, bo
 }
 
 std::string Findings::markdown(const std::string& name, const std::string& about) const {
-  std::string text = "# " + escape_for_markdown(name + ": " + about) + "\n";
-  for (const Part& part : parts_) {
+  std::string text = "# " + escape_for_markdown(name + ": " + about) + "\n\n" +
+                     escape_for_markdown(whole_headline()) + "\n";
+  for (const Part& part : parts_of_document()) {
     if (part.kind == Kind::kTable) {
       text += "\n" + part.table.front().markdown();
-    } else if (part.kind == Kind::kCommand) {
-      text += "\n    " + command_text(part.text, "    ") + "\n";
+    } else if (part.kind == Kind::kVerbatim) {
+      text += fmt::format("\n    {}\n", fmt::join(lines_to_copy(printable(part.text)), "\n    "));
     } else if (part.kind == Kind::kPicture) {
       text += "\n```mermaid\n" + part.text + "```\n";
     } else if (part.kind != Kind::kCharts) {
