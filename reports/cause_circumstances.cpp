@@ -85,6 +85,23 @@ std::string false_alarm_text(const RunResult& result, const Cause& cause) {
              : "";
 }
 
+/// Empty unless requests have waited for a quota whose mean use is low.
+std::string bursts_text(const RunResult& result, const Cause& cause) {
+  const auto* const owner = find_in(result.components, cause.component, &ComponentResult::name);
+  const auto* const instance =
+      owner == nullptr || !cause.limit || cause.was_full
+          ? nullptr
+          : find_in(owner->instances, cause.limit->address, &InstanceResult::address);
+  const auto* const quota =
+      instance == nullptr
+          ? nullptr
+          : find_in(instance->resources, cause.limit->resource, &ResourceResult::name);
+  return quota != nullptr && quota->throttled > 0 && cause.limit->level < kAdvisedUse
+             ? " That is its mean: short bursts use up this quota, and then the server stands "
+               "still."
+             : "";
+}
+
 /// Empty unless the timer of a server has lost a race.
 std::string race_text(const Cause& cause) {
   const bool is_race =
@@ -114,9 +131,10 @@ std::string late_growth_text(const RunResult& result, const Cause& cause) {
 }  // namespace
 
 std::string circumstances_text(const RunResult& result, const Cause& cause) {
-  return false_alarm_text(result, cause) + holders_text(result, cause.stop) +
-         hung_holders_text(result, cause) + ejecting_operation_text(result, cause) +
-         race_text(cause) + late_growth_text(result, cause);
+  return bursts_text(result, cause) + false_alarm_text(result, cause) +
+         holders_text(result, cause.stop) + hung_holders_text(result, cause) +
+         ejecting_operation_text(result, cause) + race_text(cause) +
+         late_growth_text(result, cause);
 }
 
 }  // namespace napkin::reports

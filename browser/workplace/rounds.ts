@@ -22,7 +22,7 @@ function score({passed, rounds}: Judgement): string {
 
 /** For a question whose runs are smaller than its story. */
 function scaleOf({runs, real_loads: loads}: JudgedRound): string {
-  return runs === 0 ? '' : loads?.length ? ' scaled down, with loads at the real size' : ' scaled down';
+  return runs === 0 ? '' : loads?.length ? ' scaled down, then calculated for the real size' : ' scaled down';
 }
 
 /** Nothing if the command ended before its verdict. */

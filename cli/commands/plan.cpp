@@ -102,7 +102,8 @@ int print_answer(const PlanArguments& arguments,
     const std::string doubt = verdict == Verdict::kMet ? reports::doubt_clause(others) : "";
     // The reader of a whole plan would not understand the words of a doubt.
     answer.qualify(std::is_same_v<Report, planning::WholePlan> && !doubt.empty()
-                       ? "an assumption may not hold, so an engineer should read the caveats"
+                       ? "the simulation simplifies something, so an engineer should read the "
+                         "caveats in the appendix"
                        : doubt);
     answer.add_notices(others);
     document.set("warnings", notices.texts());

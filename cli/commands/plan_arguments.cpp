@@ -63,13 +63,18 @@ reports::Invocation at_planned_load(const PlanArguments& arguments,
   const double reserve = conditions_of(arguments).reserve;
   const bool is_load = arguments.target.empty() || arguments.target.starts_with("load=");
   Diagnostics reported_by_the_search;
-  asked.settings = joined(
-      std::move(asked.settings),
-      !is_load || (reserve > 0 && !arguments.target.empty())
-          ? load_settings(trials.whole_plan(), arguments.target, reported_by_the_search, reserve)
-      : reserve > 0               ? std::vector{fmt::format("load={:g}x", 1 + reserve)}
-      : !arguments.target.empty() ? std::vector{arguments.target}
-                                  : std::vector<std::string>());
+  if (!is_load) {
+    asked.settings = joined(
+        std::move(asked.settings),
+        load_settings(trials.whole_plan(), arguments.target, reported_by_the_search, reserve));
+    return asked;
+  }
+  if (!arguments.target.empty()) {
+    asked.settings.push_back(arguments.target);
+  }
+  if (reserve > 0) {
+    asked.settings.push_back(fmt::format("load={:g}x", 1 + reserve));
+  }
   return asked;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/sweep/sweep_report.h"
 
 #include <algorithm>
+#include <cmath>
 #include <string_view>
 #include <vector>
 
@@ -13,6 +14,8 @@
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/sweep_table.h"
 #include "reports/skipped_text.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::cli {
 
@@ -41,6 +44,43 @@ std::string csv_of(const SweepLines& lines, const Grid& grid) {
     }
   }
   return csv.bytes();
+}
+
+/// The objective whose values differ most among the points; empty if all points meet theirs.
+std::string deciding_objective(const std::vector<SweepRow>& rows) {
+  std::string deciding;
+  double widest = -1;
+  if (find_in(rows, "missed", &SweepRow::verdict) == nullptr) {
+    return deciding;
+  }
+  for (const SweepValue& objective : rows.front().measures) {
+    double lowest = HUGE_VAL;
+    double highest = 0;
+    for (const SweepRow& row : rows) {
+      const SweepValue* const own = find_in(row.measures, objective.measure, &SweepValue::measure);
+      lowest = std::min(lowest, own == nullptr ? lowest : own->value.value_or(lowest));
+      highest = std::max(highest, own == nullptr ? 0 : own->value.value_or(0));
+    }
+    const double width = highest > 0 ? 1 - lowest / highest : 0;
+    if (objective.name.function.empty() && width > widest) {
+      deciding = objective.measure;
+      widest = width;
+    }
+  }
+  return deciding;
+}
+
+reports::Table points_table(std::vector<SweepRow> rows, const Grid& grid) {
+  const std::string objective = deciding_objective(rows);
+  if (objective.empty() || objective.starts_with("p99(")) {
+    return reports::sweep_table(rows, grid.paths());
+  }
+  for (SweepRow& row : rows) {
+    const SweepValue* const own = find_in(row.measures, objective, &SweepValue::measure);
+    row.values.push_back(own != nullptr && own->value ? reports::with_unit(*own->value, own->unit)
+                                                      : "-");
+  }
+  return reports::sweep_table(rows, grid.paths(), {objective});
 }
 
 std::string sweep_warning(const std::vector<SweepRow>& rows) {
@@ -95,7 +135,7 @@ reports::Findings findings_of(const SweepLines& lines, const Grid& grid) {
   answer.caveat(sweep_warning(rows));
   answer.label("Basis", sweep_skipping(rows));
   answer.add(reports::sweep_charts(lines.parsed(), grid.paths()));
-  answer.add(reports::sweep_table(lines.parsed(), grid.paths()));
+  answer.add(points_table(rows, grid));
   return answer;
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planning/changing_load.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
@@ -84,6 +85,13 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
                     .state = worst.state,
                     .busy = worst.busy};
     add_forecast(forecasts, *busiest, limit);
+    // Without a state that lasts, the figure is that of a peak, and not the one of an estimate.
+    if (constexpr double kNoise = 1.1; limit.state.empty() && limit.forecast > 0 &&
+                                       limit.busy > kNoise * limit.forecast &&
+                                       !result.timeline.empty() && !has_curve_of_load(plan) &&
+                                       limit.busy > kNoise * resource.utilisation) {
+      limit.state = "in its busiest moment";
+    }
     if (is_still_changing(result, component.name)) {  // the run has not had its later servers
       limit.busy = std::max(limit.busy, limit.forecast);
     }

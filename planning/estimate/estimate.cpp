@@ -35,7 +35,9 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
   }
   if (const double factor = highest_load_factor(plan); factor > 1) {
     section.notes.push_back(
-        fmt::format("These figures leave out that a spike multiplies a load by {:g}.", factor));
+        fmt::format("These figures leave out that a spike multiplies a load by {:g}; only a run "
+                    "shows whether the system carries that.",
+                    factor));
     section.caveats.push_back(section.notes.back());
   }
   return section;

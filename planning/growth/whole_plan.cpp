@@ -49,10 +49,21 @@ std::map<std::string, double> resource_levels(const ScenarioPlan& plan, const Ru
 }
 
 /// Copies of a store have all its data, and take all its writes, so only shards spread those.
-ResourceOutlook::Relief relief_of(const SystemModel& model, const ResourceOutlook& resource) {
+ResourceOutlook::Relief relief_of(const SystemModel& model,
+                                  const RunResult& run,
+                                  const ResourceOutlook& resource) {
   using Relief = ResourceOutlook::Relief;
   const ComponentModel* const owner = model.find(resource.name.substr(0, resource.name.find(" (")));
   if (owner == nullptr || owner->sizes.empty()) {
+    return Relief::kNone;
+  }
+  const ComponentResult* const measured =
+      find_in(run.components, owner->name(), &ComponentResult::name);
+  const auto is_shared = [&](const ResourceResult& one) {
+    return one.spans_instances && resource.name.ends_with("(" + one.name + ")");
+  };
+  if (measured != nullptr && !measured->instances.empty() &&
+      std::ranges::any_of(measured->instances.front().resources, is_shared)) {
     return Relief::kNone;
   }
   const std::string& first = owner->sizes.front().key;
@@ -91,7 +102,7 @@ class PlanDetails {
     }
     const SystemModel model(today.plan);
     for (ResourceOutlook& resource : plan_.resources) {
-      resource.relief = relief_of(model, resource);
+      resource.relief = relief_of(model, *plan_.today, resource);
     }
     std::ranges::sort(plan_.resources, {}, [this](const ResourceOutlook& one) {
       return std::tuple(one.full_in.value_or(plan_.keys.months + 1), -one.level, one.name);

@@ -139,11 +139,14 @@ std::string recovery_text(const CapacityReport& report) {
 std::string advised_load_text(const CapacityReport& report) {
   const std::optional<double> load = advised_load(report);
   const std::string state = load ? report.limits.front().state : "";
-  return load ? fmt::format("Plan for at most {}, which keeps {} at {} busy{}.",
+  return load ? fmt::format("Plan for at most {} to be safe, with {} {} busy{}.{}",
                             report.answer.parameter.text(*load),
                             resource_words(report.limits.front().name()),
                             whole_percent(kAdvisedUse),
-                            state.empty() ? "" : " " + state)
+                            state.empty() ? "" : " " + state,
+                            *load < report.wanted && report.verdict() == Verdict::kMet
+                                ? " The present load is already above that, so little room is left."
+                                : "")
               : "";
 }
 
@@ -355,7 +358,8 @@ Findings findings_of(const CapacityReport& report,
         fmt::format("runs at {}, which is this load with its reserve", found.text(*report.load())));
   }
   if (!report.conditions.survive.empty()) {
-    answer.note(std::string(kBusiestDie) + " The tables are those of runs without a failure.");
+    answer.label("Basis", "the table is that of a run without a loss");
+    answer.note(kBusiestDie);
   }
   answer.note(advised_load(report) ? kWhyAdvisedUse : "");
   answer.note(report.moves_peaks ? kMovedPeaks : "");

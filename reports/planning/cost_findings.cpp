@@ -81,7 +81,9 @@ void answer_cost(const CostReport& search, Findings& answer) {
     answer.say(fmt::format("The trouble with the most expensive one: {}.", last_trouble(search)));
   } else {
     answer.answer(search.verdict(), "No configuration certainly meets the objectives.");
-    answer.say("Noise hides whether these do. A longer --duration may decide.");
+    const planning::Shortfall& last = found.back()->shortfall;
+    answer.say(fmt::format("With {}, {}.", values_text(grid, *found.back()), harm_clause(last)));
+    answer.say(last.full ? "" : "A longer --duration may decide.");
   }
 }
 
@@ -153,6 +155,10 @@ std::string whole_bill_text(const CostReport& report, const Configuration& cheap
     if (one->state == State::kMet && one->bill.dollars < 0.98 * lowest->bill.dollars) {
       lowest = one;
     }
+  }
+  if (lowest == &cheapest &&
+      money(cheapest.cost, report.currency) == money(cheapest.bill.dollars, report.currency)) {
+    return "";
   }
   return fmt::format("Its machines and storage are {} of this{}.",
                      money(cheapest.cost, report.currency),

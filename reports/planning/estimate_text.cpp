@@ -67,6 +67,9 @@ const EstimateLine* line_of(const EstimateSection& section,
 }
 
 std::string share_text(const EstimateLine* line) {
+  if (line != nullptr && line->bound.may_be_more && line->value < 0.01) {
+    return "unknown";
+  }
   return line == nullptr ? ""
                          : (line->bound.is_exact() ? "" : bound_text(line->bound) + " ") +
                                (line->value > 1 ? fmt::format("{:.0f}%", 100 * line->value)
@@ -160,6 +163,15 @@ Findings findings_of(const std::vector<EstimateSection>& sections,
   const bool is_brief = load != nullptr && load->load > 0 && !bill.is_measured &&
                         find_in(load->lines, "simulated", &EstimateLine::name) == nullptr;
   if (is_brief) {
+    for (const EstimateLine& line : load->lines) {
+      answer.say(line.name == "instances"
+                     ? fmt::format("{} has {:.0f} servers at this load, and is scaled {}. It is "
+                                   "full only at its largest size.",
+                                   line.subject,
+                                   line.value,
+                                   line.formula)
+                     : "");
+    }
     answer.add(parts_table(*load, bill));
   }
   for (const EstimateSection& section : sections) {

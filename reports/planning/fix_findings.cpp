@@ -37,6 +37,9 @@ std::string deed_of(const Remedy& fix) {
     return fmt::format("A change of {} settings", settings.size());
   }
   const auto& [candidate, value] = fix.changes.front();
+  if (value == "null") {
+    return "Switching off " + candidate.path;
+  }
   const std::size_t dot = candidate.key.find('.');
   const std::string word = candidate.key.substr(dot + 1);
   const bool grows = parse_number<double>(value) > parse_number<double>(candidate.present);
@@ -104,9 +107,12 @@ void add_room(const FixReport& report, Findings& answer) {
 void add_present_state(const FixReport& report, Findings& answer) {
   const planning::Shortfall& shortfall = report.shortfall;
   if (const std::string harm = harm_clause(shortfall); !harm.empty()) {
-    answer.say(fmt::format("As written, {}{}.",
-                           harm,
-                           report.before == Verdict::kMissed ? "" : ", which is inconclusive"));
+    answer.say(fmt::format(
+        "Without a change{}, {}{}.",
+        report.rate > 0 ? " at " + with_unit(report.rate * (1 + report.conditions.reserve), "1/s")
+                        : "",
+        harm,
+        report.before == Verdict::kMissed ? "" : ", which is inconclusive"));
   }
   if (report.before == Verdict::kMissed) {
     answer.say(

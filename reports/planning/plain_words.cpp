@@ -71,6 +71,10 @@ std::string miss_clause(const ExpectationResult& objective) {
   const std::string value = with_unit(*objective.value, objective.unit);
   const std::string limit = with_unit(objective.limit, objective.unit);
   const bool is_most = objective.comparison.starts_with('<');
+  if (objective.verdict != Verdict::kMissed && holds(objective)) {
+    return fmt::format(
+        "{} is {}, which the runs cannot tell from its limit of {}", measure.text, value, limit);
+  }
   return measure.function == "error_rate" && is_most && !measure.since
              ? fmt::format(
                    "{} of {} requests fail, against a limit of {}", value, measure.target, limit)
@@ -98,7 +102,11 @@ std::string harm_clause(const planning::Shortfall& shortfall) {
   return unmet && shortfall.script_error.empty() &&
                  (unmet->verdict == Verdict::kMissed || !(shortfall.overload || shortfall.full))
              ? miss_clause(*unmet)
-             : trouble_text(shortfall);
+             : trouble_text(shortfall) + (shortfall.full && !shortfall.overload &&
+                                                  shortfall.full->busy < 1 &&
+                                                  shortfall.script_error.empty()
+                                              ? ", too full to plan with"
+                                              : "");
 }
 
 }  // namespace napkin::reports

@@ -57,6 +57,12 @@ std::vector<const PlanStep*> purchases_of(const WholePlan& plan) {
   return purchases;
 }
 
+/// The step that gives servers back right after this one; null if there is none.
+const PlanStep* release_after(const WholePlan& plan, const PlanStep& step) {
+  const PlanStep* const next = &step == &plan.steps.back() ? nullptr : &step + 1;
+  return next != nullptr && !next->reason && !next->changes.empty() ? next : nullptr;
+}
+
 std::string purchase_sentence(const WholePlan& plan) {
   const std::vector<const PlanStep*> purchases = purchases_of(plan);
   const std::int64_t last = plan.steps.back().last_month;
@@ -68,6 +74,14 @@ std::string purchase_sentence(const WholePlan& plan) {
                        until);
   }
   const std::size_t more = purchases.size() - 1;
+  if (const PlanStep* const release = release_after(plan, *purchases[0]);
+      release != nullptr && more == 0) {
+    return fmt::format(
+        "{}, and give back what the peak needed in {}. That carries the load through {}.",
+        purchase_clause(plan, *purchases[0]),
+        plan.keys.month_name(release->first_month),
+        until);
+  }
   return fmt::format("{}. {} through {}.",
                      purchase_clause(plan, *purchases[0]),
                      more == 0   ? "That is enough"
@@ -112,7 +126,7 @@ void add_failures(const WholePlan& plan, Findings& answer) {
     answer.say(dead_end_sentence(plan));
     answer.say(fmt::format(
         "{} {}.",
-        plan.dead_end->settings.empty() ? "The reason:" : "Even with the largest choice,",
+        plan.dead_end->settings.empty() ? "The reason:" : "With the best of its choices,",
         limit_in_words(plan, plan.dead_end->limit, nullptr)));
     answer.say(why_not_text(plan.dead_end->limit.shortfall, false));
   }
@@ -155,10 +169,12 @@ void add_further_news(const WholePlan& plan, Findings& answer) {
 }
 
 std::string reason_sentence(const WholePlan& plan, const PlanStep& step) {
+  const std::string month = plan.keys.month_name(step.first_month);
   return fmt::format(
       "{}, without the purchase, {}.",
-      step.first_month == 0 ? "Already today"
-                            : "From " + plan.keys.month_name(step.first_month) + " on",
+      step.first_month == 0                  ? "Already today"
+      : release_after(plan, step) != nullptr ? "In " + month
+                                             : "From " + month + " on",
       limit_in_words(plan, *step.reason, step.without_it ? &*step.without_it : nullptr));
 }
 
@@ -182,9 +198,9 @@ std::string alternative_sentence(const WholePlan& plan) {
     }
     if (month > first.first_month) {
       return fmt::format("The next best choice is to use up the reserve, and {}.",
-                         month > plan.keys.months
-                             ? "buy nothing"
-                             : "buy only before " + plan.keys.month_name(month));
+                         month > plan.keys.months ? "buy nothing"
+                                                  : "have the servers only by the start of " +
+                                                        plan.keys.month_name(month));
     }
   }
   return purchases.size() > 1
@@ -318,11 +334,21 @@ std::string cost_sentence(const WholePlan& plan) {
   const planning::Bill& last = plan.bills.back();
   const auto months = static_cast<std::int64_t>(plan.bills.size()) - 1;
   const auto amount = [&plan](double dollars) { return money(dollars, plan.currency); };
+  const bool buys_now = !plan.steps.front().changes.empty();
   const std::string bill =
-      is_bound ? "Without the parts that have no price, the bill" : "The whole bill";
+      is_bound ? std::string(buys_now ? "With today's purchase, but without" : "Without") +
+                     " the parts that have no price, the bill"
+      : buys_now ? "With today's purchase, the whole bill"
+                 : "The whole bill";
   const double rise = last.dollars - first.dollars;
+  const auto highest = std::ranges::max_element(plan.bills, {}, &planning::Bill::dollars);
+  const std::string peak = highest->dollars > 1.01 * std::max(first.dollars, last.dollars)
+                               ? fmt::format(" It is highest in {}, at {}.",
+                                             plan.keys.month_name(highest - plan.bills.begin()),
+                                             amount(highest->dollars))
+                               : "";
   if (months == 0 || amount(first.dollars) == amount(last.dollars)) {
-    return fmt::format("{} is {} a month.", bill, amount(first.dollars));
+    return fmt::format("{} is {} a month.{}", bill, amount(first.dollars), peak);
   }
   const double machines = last.machine_dollars - first.machine_dollars;
   const double storage = last.storage_dollars - first.storage_dollars;
@@ -345,7 +371,8 @@ std::string cost_sentence(const WholePlan& plan) {
                      fmt::join(parts, ", "),
                      months == 1 ? "month will" : fmt::format("{} months", months),
                      amount(plan.total_dollars()),
-                     months == 1 ? "" : " together");
+                     months == 1 ? "" : " together") +
+         peak;
 }
 
 void add_decision(const WholePlan& plan, Findings& answer) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/cause_text.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_decision.h"
 #include "reports/planning/search_text.h"
@@ -99,7 +100,9 @@ std::string resource_clause(const Shortfall& shortfall, const planning::Resource
 
 std::string outage_clause(const SurvivedLoss& loss) {
   const planning::Outage& outage = loss.outage;
-  const std::string subject = "the loss of " + lost_parts_words(loss.parts);
+  const std::string parts = lost_parts_words(loss.parts);
+  const std::string subject =
+      "the loss of " + parts + (parts == "a zone" ? " (one data centre)" : "");
   if (!outage.has_end()) {
     return fmt::format("{} leaves {} of {} requests slow or failing until the repair",
                        subject,
@@ -139,9 +142,17 @@ std::string limit_in_words(const WholePlan& plan,
   if (!limit.arithmetic.empty() || limit.misfit || !limit.without_price.empty()) {
     return limit_text(limit);
   }
-  std::vector<std::string> causes{
-      shortfall.run && !shortfall.failure.empty() ? lone_parts_clause(*shortfall.run) : "",
-      resource_clause(shortfall, relieved)};
+  // A busy resource is no reason for the harm that a dead server does.
+  const Cause* const traced = shortfall.run ? main_cause(*shortfall.run) : nullptr;
+  const bool is_by_fault =
+      traced != nullptr && traced->event && !traced->limit && !shortfall.overload;
+  const std::string lone = shortfall.run && (is_by_fault || !shortfall.failure.empty())
+                               ? lone_parts_clause(*shortfall.run)
+                               : "";
+  std::vector<std::string> causes{lone,
+                                  !is_by_fault   ? resource_clause(shortfall, relieved)
+                                  : lone.empty() ? cause_clause(*shortfall.run, *traced)
+                                                 : ""};
   std::erase(causes, "");
   const std::string effect = effect_clause(shortfall, limit.verdict);
   const std::string cause = causes.size() > 1 ? causes[0] + ", and " + causes[1] : listed(causes);
@@ -165,16 +176,18 @@ std::string growth_sentence(const WholePlan& plan) {
   const std::string today = load_words(plan, plan.demand.front().load);
   const std::string last = load_words(plan, plan.demand.back().load);
   const std::vector<std::string> peaks = collected(plan.keys.peaks, [&plan](const PeakKeys& peak) {
-    return fmt::format("{:g} times as much in {}", peak.times, plan.keys.month_name(peak.month));
+    return fmt::format(
+        "{:g} times the usual load in {}", peak.times, plan.keys.month_name(peak.month));
   });
   return fmt::format(
       "The plan assumes {}{}.{}",
       today == last
           ? "a constant load of " + today
-          : fmt::format("that the load {}{}, from {} today to {} in {}",
+          : fmt::format("that the load {}{}, from {} {} to {} in {}",
                         plan.demand.back().load > plan.demand.front().load ? "grows" : "changes",
                         rate,
                         today,
+                        plan.keys.start ? "in " + plan.keys.month_name(0) : "today",
                         last,
                         plan.keys.month_name(plan.keys.months)),
       peaks.empty() ? "" : ", with " + listed(peaks),
@@ -203,8 +216,18 @@ std::vector<SurvivedLoss> worst_outages(const planning::PlanStep& step) {
 }
 
 std::string outages_sentence(const WholePlan& plan) {
+  const auto splits = [](const planning::PlanStep& step) { return !step.reshardings.empty(); };
+  const std::string growth =
+      std::string(plan.dead_end
+                      ? "For these months, the service keeps its goals."
+                      : "With this plan, the service keeps its goals as the load grows.") +
+      (std::ranges::any_of(plan.steps, splits)
+           ? " What users notice while data is split is not tested here."
+           : "");
   if (!plan.keys.survive) {
-    return "The plan does not provide for the loss of a server, so one may interrupt the service.";
+    return growth +
+           " Failures are not planned for: if a server dies, the service may stop until it is "
+           "repaired.";
   }
   planning::PlanStep all;
   for (const planning::PlanStep& step : plan.steps) {
@@ -212,9 +235,11 @@ std::string outages_sentence(const WholePlan& plan) {
   }
   const std::vector<std::string> clauses = collected(worst_outages(all), outage_clause);
   return clauses.empty()
-             ? ""
-             : fmt::format("What users will notice: {}. The system then goes on by itself.",
-                           fmt::join(clauses, "; "));
+             ? growth
+             : fmt::format(
+                   "{} What users notice of failures: {}. The system then goes on by itself.",
+                   growth,
+                   fmt::join(clauses, "; "));
 }
 
 }  // namespace napkin::reports

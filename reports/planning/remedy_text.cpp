@@ -87,11 +87,35 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
   return all;
 }
 
+/// The path of a key of a step does not say what the step calls. Empty for other keys.
+std::string step_text(const planning::Candidate& candidate) {
+  return candidate.key.find(".on.") != std::string::npos &&
+                 candidate.relieves.starts_with("calls to ")
+             ? fmt::format("This is for the {} from {}.",
+                           candidate.relieves,
+                           candidate.key.substr(0, candidate.key.find(".on.")))
+             : "";
+}
+
+/// True if the value and its name in a product fit a column together.
+bool is_short(const planning::Candidate& candidate) {
+  constexpr std::size_t kColumns = 20;
+  return present_text(candidate).size() <= kColumns;
+}
+
 /// The keys of a map would not fit a column.
-std::string brief_present_text(const planning::Candidate& candidate) {
+std::string brief_present_text(planning::Candidate candidate) {
+  candidate.word = is_short(candidate) ? candidate.word : "";
   return candidate.present.starts_with('{') || candidate.present.starts_with('[')
              ? "set"
              : present_text(candidate);
+}
+
+/// Empty if the column has that name, or if there is none.
+std::string product_name_text(const planning::Candidate& candidate) {
+  return present_text(candidate).ends_with(", as " + candidate.word) && !is_short(candidate)
+             ? fmt::format("The product calls it {}.", candidate.word)
+             : "";
 }
 
 }  // namespace
@@ -138,7 +162,13 @@ Table remedies_table(const std::vector<const planning::Remedy*>& remedies,
                                      {"a month", Table::Align::kRight}};
   for (const ExpectationResult* const objective : objectives) {
     const bool is_first = objective == objectives.front();
-    columns.push_back({printable(objective->measure.text), Table::Align::kRight, 12, !is_first});
+    constexpr std::size_t kHeadingMax = 30;
+    const MeasureName& measure = objective->measure;
+    columns.push_back(
+        {printable(measure.text.size() > kHeadingMax ? measure.function : measure.text),
+         Table::Align::kRight,
+         0,
+         !is_first});
   }
   Table table(columns);
   for (const planning::Remedy* const remedy : remedies) {
@@ -162,8 +192,11 @@ Table remedies_table(const std::vector<const planning::Remedy*>& remedies,
     for (std::vector<Table::Cell>& row : rows) {
       table.add_row(std::move(row));
     }
-    if (const std::string drawbacks = drawbacks_text(*remedy); !drawbacks.empty()) {
-      table.add_note(printable(drawbacks));
+    const planning::Candidate& first = remedy->changes.front().candidate;
+    const std::string place = step_text(first) + " " + product_name_text(first);
+    const std::string drawbacks = drawbacks_text(*remedy);
+    if (place != " " || !drawbacks.empty()) {
+      table.add_note(printable(place + " " + drawbacks));
     }
   }
   return table;

@@ -150,7 +150,13 @@ std::string reason_of(const Survival& one) {
   if (one.verdict == Verdict::kMet && outage.still_harmed > 0) {
     return percent(two_digits(outage.still_harmed)) + " still fail or wait";
   }
-  const std::string trouble = trouble_text(one.shortfall);
+  if (outage.is_lasting && outage.unanswered >= 0.5) {
+    return fmt::format("{}{} unanswered", manner, whole_percent(outage.unanswered));
+  }
+  std::string trouble = trouble_text(one.shortfall);
+  if (const auto& unmet = one.shortfall.unmet; unmet && trouble.starts_with(unmet->text)) {
+    trouble.insert(0, unmet->verdict == Verdict::kMissed ? "misses " : "may miss ");
+  }
   return !trouble.empty()               ? manner + trouble
          : one.verdict == Verdict::kMet ? "sustains the load"
                                         : "too few requests";
@@ -184,14 +190,17 @@ Table table_of(const std::vector<const Survival*>& cases, bool has_addresses) {
   for (const Survival* const one : cases) {
     const planning::Outage& outage = one->outage;
     const bool has_error = has_script_error(*one);
+    // A loss may cause no outage, and yet leave a system that misses its objectives.
+    const bool has_figures = !has_error && (one->verdict == Verdict::kMet ||
+                                            outage.failed + outage.slow > 0 || !outage.has_end());
     table.add_row(
         {mark_cell(one->verdict),
          {printable(has_addresses ? one->failure.text() : name_among(cases, *one))},
-         {has_error             ? "-"
+         {!has_figures          ? "-"
           : outage.has_end()    ? length_text(outage.length)
           : outage.lacks_effort ? "unknown"
                                 : "no end"},
-         {outage.has_end() && !has_error ? requests_text(outage.failed + outage.slow) : "-"},
+         {outage.has_end() && has_figures ? requests_text(outage.failed + outage.slow) : "-"},
          {has_error ? "a script fails" : printable(reason_of(*one))}});
   }
   return table;
@@ -252,8 +261,9 @@ void answer_survival(const planning::SurvivalReport& report, Findings& answer) {
                   fmt::format("{} survives {}{}.",
                               report.slice.empty() ? "The design" : "A slice of " + report.slice,
                               survived_text(report.question),
-                              worst == nullptr
-                                  ? ""
+                              worst == nullptr ? ""
+                              : worst->outage.length < 10ms
+                                  ? ", although a few requests fail at that moment"
                                   : fmt::format(", {} an outage of up to {}",
                                                 worst->outage.is_long() ? "but only after" : "with",
                                                 length_text(worst->outage.length))));

@@ -81,8 +81,10 @@ void add_outlook(const WholePlan& plan, Findings& answer) {
   answer.begin_section("What runs out without a purchase");
   answer.add(std::move(table));
   answer.note(
-      "These months are estimates. They assume no reserve, no fault, and a use that grows in "
-      "proportion to the load. A system gets slow before it is full, so a purchase comes earlier.");
+      "These months are estimates. They assume that nothing fails, and that the use grows with the "
+      "load. A purchase comes earlier, because it also covers the reserve and failures, and "
+      "because "
+      "a system gets slow before it is full.");
   for (const planning::ResourceCourse& course : plan.courses) {
     answer.add(std::vector{resource_chart(plan, course)});
   }

@@ -90,7 +90,7 @@ void add_facts(const RunResult& result, const ExplainedObjective& one, Findings&
   const std::string cause = cause_text(result, one.cause, false);
   if (!cause.empty() || !is_a_miss(one)) {
     answer.say(cause.empty() ? "No traced request shows the cause." : cause);
-  } else if (!result.overloads.empty() && one.objective.verdict != Verdict::kMissed) {
+  } else if (!result.overloads.empty()) {
     answer.say(bottleneck_text(result, nullptr));
   } else {
     answer.say(fmt::format("{}", fmt::join(untraced_facts(result, one.objective), " ")));
@@ -205,6 +205,10 @@ void add_experiments(const planning::WhyReport& report, const Group& group, Find
                            fmt::join(collected(givens, given), ", or with ")),
                remedies.empty() ? Shown::kEverywhere : Shown::kInDetail);
   }
+  if (!remedies.empty() && group.size() > 1) {
+    answer.say(group.size() == 2 ? "Each fix meets both objectives."
+                                 : fmt::format("Each fix meets all {} objectives.", group.size()));
+  }
   answer.add(remedies_table(
       remedies,
       collected(group, [](const ExplainedObjective* each) { return &each->objective; }),
@@ -316,7 +320,8 @@ Findings findings_of(const planning::WhyReport& report, const Invocation& asked,
                                 [&notice](const auto& one) { return describes(notice, one); });
   }));
   answer.add_notices(report.weaknesses.notices);
-  answer.label("No help", has_miss ? in_vain_text(report, names_all) : "");
+  const std::string in_vain = has_miss ? in_vain_text(report, names_all) : "";
+  answer.label("Tried", in_vain.empty() ? "" : in_vain + ", without success");
   answer.label("Basis", skipped_text(report.result));
   answer.next(groups.empty() ? "" : command_for(report, groups.front(), asked));
   return answer;

@@ -13,11 +13,17 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/stats/analysis/clusters.h"
 
 namespace napkin::reports {
 
 namespace {
+
+/// The name of a row says what it counts, and four columns have no room to repeat that.
+std::string_view brief_unit(const Change& change) {
+  return is_among(change.unit, "ns ratio B 1/s $") ? std::string_view(change.unit) : "";
+}
 
 std::string signed_text(double value, std::string_view unit) {
   if (!std::isfinite(value)) {
@@ -37,7 +43,7 @@ std::string interval_text(const Change& change) {
   }
   // The interval of a latency is skewed. Its end towards 0 decides the verdict.
   const double end = *difference.value > 0 ? *difference.lowest : *difference.highest;
-  return "+-" + with_unit(std::abs(*difference.value - end), change.unit);
+  return "+-" + with_unit(std::abs(*difference.value - end), brief_unit(change));
 }
 
 Table::Cell verdict_cell(ChangeVerdict verdict) {
@@ -92,10 +98,8 @@ std::string verdict_text(const ComparisonText& text) {
   if (gate.verdict == Verdict::kMet) {
     return text.limits.empty()
                ? fmt::format(
-                     "No mean, p50, p99, rate or error rate is clearly over {} worse, and "
-                     "none can be {} worse.",
-                     whole_percent(kWorseMax),
-                     whole_percent(kExcludedChange))
+                     "No mean, p50, p99, rate or error rate is clearly worse by more than {}.",
+                     whole_percent(kWorseMax))
                : fmt::format("No limit is broken: {}.", fmt::join(text.limits, ", "));
   }
   if (gate.verdict == Verdict::kMissed) {
@@ -116,6 +120,24 @@ std::string verdict_text(const ComparisonText& text) {
              : fmt::format("The change may break a limit: {}.", listed(gate.undecided));
 }
 
+/// Empty unless the errors of an operation differ by much, but by no more than their noise.
+std::string unsure_errors_text(const std::vector<Change>& changes) {
+  static constexpr double kWorthAWord = 0.005;
+  const auto large = std::ranges::find_if(changes, [](const Change& one) {
+    return one.name.starts_with("error_rate(") && one.verdict == ChangeVerdict::kNoise &&
+           std::abs(one.second - one.first) >
+               std::max(kWorthAWord, std::min(one.first, one.second));
+  });
+  return large == changes.end()
+             ? ""
+             : fmt::format(
+                   "{} goes from {} to {}, but it varies so much between runs that this may be "
+                   "chance. More runs would tell (run.replications).",
+                   large->name,
+                   percent(large->first),
+                   percent(large->second));
+}
+
 std::string method_text(const ComparisonText& text) {
   const std::string how =
       text.paired
@@ -130,17 +152,17 @@ std::string method_text(const ComparisonText& text) {
 }
 
 Table changes_table(const std::vector<Change>& changes) {
-  Table table({{"value", Table::Align::kLeft, 16},
-               {"first", Table::Align::kRight},
-               {"second", Table::Align::kRight},
-               {"change", Table::Align::kRight},
-               {"margin", Table::Align::kRight},
+  Table table({{"value", Table::Align::kLeft, 20},
+               {"first", Table::Align::kRight, 8},
+               {"second", Table::Align::kRight, 8},
+               {"change", Table::Align::kRight, 10},
+               {"margin", Table::Align::kRight, 10},
                {"verdict", Table::Align::kLeft}});
   for (const Change& change : changes) {
     table.add_row({{printable(change.name)},
-                   {printable(with_unit(change.first, change.unit))},
-                   {printable(with_unit(change.second, change.unit))},
-                   {printable(signed_text(*change.difference.value, change.unit))},
+                   {printable(with_unit(change.first, brief_unit(change)))},
+                   {printable(with_unit(change.second, brief_unit(change)))},
+                   {printable(signed_text(*change.difference.value, brief_unit(change)))},
                    {printable(interval_text(change))},
                    verdict_cell(change.verdict)});
   }
@@ -160,13 +182,19 @@ Findings findings_of(const ComparisonText& text, const std::vector<Change>& chan
   answer.say(text.gate.verdict == Verdict::kInconclusive && !text.gate.undecided.empty()
                  ? deciding_text(text)
                  : "");
+  answer.say(unsure_errors_text(changes));
   answer.add(changes_table(changes));
   if (!text.gone.empty()) {
     answer.caveat(fmt::format("Not compared, because only the first side has it: {}.",
                               fmt::join(text.gone, ", ")));
   }
   if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
-    answer.caveat(fmt::format("No interval: {}.", open->difference.withheld));
+    answer.caveat(
+        fmt::format("The undecided rows have no interval: {}.", open->difference.withheld));
+  }
+  if (text.gate.verdict == Verdict::kMet && text.limits.empty()) {
+    answer.note(fmt::format("The intervals rule out that one of these values is {} worse.",
+                            whole_percent(kExcludedChange)));
   }
   answer.label("Basis", method_text(text));
   answer.label("", skipped_text(text.times));

@@ -180,8 +180,9 @@ std::vector<std::string> over_time(const RunResult& result,
     return {};
   }
   const std::string name = printable(operation.name);
-  std::vector<std::string> lines{pad_right(shorten_to_width(name, kLabel - 1), kLabel) +
-                                 time_axis(windows)};
+  const bool has_own_line = columns_of(name) >= kLabel;
+  std::vector<std::string> lines(has_own_line ? 1 : 0, name);
+  lines.push_back(pad_right(has_own_line ? "" : name, kLabel) + time_axis(windows));
   add_events(result, windows, lines);
   lines.push_back(rates("answered", windows, &OperationWindow::completed));
   if (operation.tally.finished() > operation.tally.completed) {

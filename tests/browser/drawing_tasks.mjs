@@ -286,7 +286,7 @@ task('a lost round plays on the drawing', async user => {
   await user.lookTwice('starter');
   assert.equal(await user.judge(), 'Missed');
   await user.see('[data-round=day] small', /scaled down$/);
-  await user.see('[data-round=peak] small', 'scaled down, with loads at the real size');
+  await user.see('[data-round=peak] small', 'scaled down, then calculated for the real size');
   await user.page.locator('[data-round=parts]').getByText('Watch it').click();
   await user.see('#told', 'The loss of each part');
   await user.page.getByLabel('Moment of the run').fill('5');

@@ -140,6 +140,7 @@ components:
 class Ranges(Case):
     def test_an_end_that_turns_the_verdict_is_named(self):
         self.ends(call("check", RANGE), 0, r"With rows.read=9ms instead of 5ms, p99\(read\) < 60ms is missed")
+        self.ends(call("check", RANGE), 0, r"^MET The objective holds\. However, that may depend on rows\.read\.")
         scenario = checked(RANGE)
         self.assertEqual([(end["value"], end["verdict"], end["turned"]) for end in scenario["range_ends"]],
                          [("1ms", "met", []), ("9ms", "missed", ["p99(read) < 60ms"])])

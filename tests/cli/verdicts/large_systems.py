@@ -148,7 +148,8 @@ class Decisions(Large):
         self.assertRegex(text, r"From September 2027 on, without the purchase, web would be 9\d% busy")
         self.assertRegex(text, r"before September 2027\. Without that, at 19\d/s: web")
         self.assertRegex(text, r"The whole bill rises from [^:]*: \+\$30 for machines, \+\$[\d,]+ for what is paid")
-        self.assertIn("The next best choice is to use up the reserve, and buy only before December 2027.", text)
+        self.assertIn("The next best choice is to use up the reserve, and have the servers only by the start of "
+                      "December 2027.", text)
         self.assertRegex(text, r"Order when web is over 7[4-6]% busy at the daily peak, "
                                r"which the plan expects in August 2027")
         self.assertIn("That is above the advised 70%", text)
