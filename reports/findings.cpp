@@ -224,8 +224,7 @@ std::string Findings::body_text(const SummaryOptions& options) const {
       continue;
     }
     const bool goes_on = before != nullptr && part.kind == before->kind &&
-                         part.kind != Kind::kTable && part.kind != Kind::kLines &&
-                         (part.time.empty() || !before->time.empty());
+                         part.kind != Kind::kTable && part.kind != Kind::kLines;
     const bool has_heading = before != nullptr && before->kind == Kind::kHeading;
     text += part.kind != Kind::kHeading && (goes_on || has_heading) ? "" : "\n";
     before = &part;

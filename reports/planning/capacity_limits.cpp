@@ -45,7 +45,7 @@ Table limits_table(const CapacityReport& report, bool has_formulas) {
               : "busy",
        Table::Align::kRight},
       {"full at", Table::Align::kRight},
-      {"by arithmetic", Table::Align::kRight},
+      {"formula", Table::Align::kRight},
       {"", Table::Align::kLeft, 12}};
   columns.resize(has_formulas ? columns.size() : 3);
   Table table(columns);

@@ -196,7 +196,7 @@ Table remedies_table(const std::vector<const planning::Remedy*>& remedies,
     const std::string place = step_text(first) + " " + product_name_text(first);
     const std::string drawbacks = drawbacks_text(*remedy);
     if (place != " " || !drawbacks.empty()) {
-      table.add_note(printable(place + " " + drawbacks));
+      table.add_note(printable(fmt::format("{} {}", place, drawbacks)));
     }
   }
   return table;

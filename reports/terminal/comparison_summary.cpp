@@ -189,8 +189,7 @@ Findings findings_of(const ComparisonText& text, const std::vector<Change>& chan
                               fmt::join(text.gone, ", ")));
   }
   if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
-    answer.caveat(
-        fmt::format("The undecided rows have no interval: {}.", open->difference.withheld));
+    answer.caveat(fmt::format("Some rows are undecided: {}.", open->difference.withheld));
   }
   if (text.gate.verdict == Verdict::kMet && text.limits.empty()) {
     answer.note(fmt::format("The intervals rule out that one of these values is {} worse.",

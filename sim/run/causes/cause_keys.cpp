@@ -88,11 +88,11 @@ void advise_to_outlast(const SystemModel& model, Cause& cause) {
       time_of(*rival) >= time_of(*own)) {
     const double longer = round_to_digits(kLonger * time_of(*rival), 2);
     cause.advice = KeyChange{own->path, format_quantity(QuantityKind::kDuration, longer)}.text();
-    const CauseKey first = *own;
-    const CauseKey second = *rival;
-    std::erase(cause.keys, first);
-    std::erase(cause.keys, second);
-    cause.keys.insert(cause.keys.begin(), {first, second});
+    std::vector<CauseKey> keys{*own, *rival};
+    for (const CauseKey& key : cause.keys) {
+      add_once(keys, key);
+    }
+    cause.keys = std::move(keys);
   }
 }
 

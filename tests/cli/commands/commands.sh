@@ -64,7 +64,7 @@ head -1 shop.yaml | grep -q 'schema=./napkin.schema.json' || fail "shop.yaml doe
 "$napkin" schema | cmp - napkin.schema.json || fail "the schema beside it is another"
 "$napkin" run shop.yaml >run.txt || fail "the first run gives no clear answer: $(cat run.txt)"
 "$napkin" check shop.yaml >check.txt || fail "the starter does not meet its objectives: $(cat check.txt)"
-grep -q '^4 met, 0 missed' check.txt || fail "the starter promises little: $(cat check.txt)"
+grep -q '^MET  All 4 objectives hold' check.txt || fail "the starter promises little: $(cat check.txt)"
 echo mine >>shop.yaml
 "$napkin" init shop >out 2>err
 [ $? -eq 2 ] && grep -q 'already exists' err || fail "init overwrites: $(cat out err)"

@@ -52,7 +52,7 @@ components:
   users: {kind: clients, population: "{n}", think_time: {exponential: 800ms}, calls: api.get}
   api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
 YAML
-answers 0 '^The design carries 4[3-8], ' plan closed.yaml --max n --effort 50000
+answers 0 '^The design carries n=4[3-8], ' plan closed.yaml --max n --effort 50000
 
 scenario cold 'p90(get) < 50ms' <<'YAML'
 components:

@@ -15,7 +15,7 @@ cp out first
 ends 0 plan queue.yaml --max load --json --effort 500000 -j 1 && cmp out first || fail "the answer depends on the number of threads"
 ends 0 plan queue.yaml --max load --effort 200000 &&
   says '^The design carries 1[4-7][0-9]/s, 1\.[4-8] times its 100/s' &&
-  says '^  At [0-9]*/s, mean(page) is .*, against a limit of 25ms' && says 'The limit is web\.' &&
+  says '^  At [0-9]*/s, mean(page) is .*, against a limit of 25ms' && says 'The bottleneck is web\.' &&
   says '^  Plan for at most 1[34][0-9]/s'
 ends 1 plan queue.yaml --max load --for load=300/s --effort 0 &&
   says '^The design carries 1\(2[1-9]\|[34][0-9]\|50\)/s, less than the 300/s that it needs'

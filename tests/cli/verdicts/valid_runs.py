@@ -242,7 +242,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
         outputs |= {one: (self.folder / "out" / one).read_text() for one in ("result.json", "report.html")}
         for name, text in outputs.items():
             for notice in checked["notices"]:
-                self.assertTrue(notice["text"] in html.unescape(text.replace("\\", "")), (name, notice))
+                self.assertIn(notice["text"].lower(), html.unescape(text.replace("\\", "")).lower(), name)
         self.assertRegex(self.napkin(0, "check", WEB, *settings),
                          "but napkin ignores front.limit_req.* Caveat .* 1 more: -v")
 

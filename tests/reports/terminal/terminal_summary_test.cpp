@@ -45,7 +45,6 @@ other seeds may differ.
   The busiest part is the primary of threads shard 1, 82% busy. Time of
   send_message at p99: 61% waiting for threads, 25% work at threads, 10% work at
   api, 4% network.
-
   20.0s  The primary of threads shard 1 died. For 1s, 7 send_message requests
          failed.
   35.0s  The primary of threads shard 1 came back.
