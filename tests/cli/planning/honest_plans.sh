@@ -128,7 +128,7 @@ answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.y
 
 # A search that a budget stops still writes its report.
 answers 4 '^INCONCLUSIVE The search was stopped.* So far, ' plan tight.yaml --max load --set run.duration=1y \
-  --max-wall 300ms --exact --page page.html
+  --set web.replicas=60 --set web.cores=64 --max-wall 300ms --exact --page page.html
 grep -q 'The search was stopped' page.html || fail "the page is missing"
 grep -q 'So far, ' page.html || fail "the page lacks what was found so far"
 answers 4 '^INCONCLUSIVE The search was stopped.* So far, without web.0., [^(]*\(by arithmetic\)' \
