@@ -9,7 +9,7 @@
 
 namespace napkin::reports {
 
-/// What the user has typed about a scenario, for the next command of an answer.
+/// The scenario and the options of a command line. An answer builds its next command from them.
 struct Invocation {
   std::string file{};  ///< empty: the answer has no next command
   std::vector<std::string> settings{};
