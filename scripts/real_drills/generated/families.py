@@ -1,0 +1,6 @@
+"""All families of generated drills."""
+
+from .family import Family
+
+FAMILIES: list[Family] = [
+]
