@@ -12,7 +12,7 @@ from pathlib import Path
 from .job import ROOT, VERDICTS, Job, prepare, run
 from .record import Record, marked_record
 
-PAGE = ROOT / "docs/method.md"
+PAGE = ROOT / "tests/coverage/README.md"
 OBJECTIVE_EXPERIMENTS, VALUE_EXPERIMENTS = 300, 2000  # for each row
 DESIGNS = [(0.5, 5_000), (0.8, 5_000), (0.8, 20_000), (0.9, 20_000)]  # load, requests
 FACTORS = {"mean": 1.0, "p50": math.log(2), "p99": math.log(100)}  # of the mean latency, which is exponential

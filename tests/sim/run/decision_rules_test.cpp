@@ -42,7 +42,7 @@ TEST(DecisionRules, NameOnlyKeysThatAnExperimentCanChange) {
 }
 
 TEST(DecisionRules, TheManualListsEach) {
-  std::ifstream file(source_folder() / "docs/diagnosis_method.md");
+  std::ifstream file(source_folder() / "docs/method.md");
   const std::string page{std::istreambuf_iterator<char>(file), {}};
   for (const DecisionRule& rule : decision_rules()) {
     EXPECT_TRUE(page.find("| `" + std::string(rule.name) + "` |") != page.npos) << rule.name;
