@@ -18,8 +18,7 @@ from .record import Record, marked_record, read
 TRUST = ROOT / "scenarios/TRUST.md"
 DRILLS_PAGE = ROOT / "docs/reference/drills.md"
 UNITS = {"/s": 1.0, "k/s": 1e3, "us": 1e-6, "ms": 1e-3, "s": 1.0}
-GROUPS = {"theory": "queueing theory", "published": "publications", "field": "measured systems",
-          "drills": "drills"}
+GROUPS = {"theory": "queueing theory", "published": "publications", "field": "measured systems"}
 VERDICTS = {"met": "met", "confirmed": "met", "qualified": "met", "missed": "missed", "refuted": "missed",
             "inconclusive": "inconclusive"}
 LIGHT_LOAD = 0.7  # of the real capacity
@@ -174,8 +173,7 @@ def verdict_cell(is_agreed: bool) -> str:
 
 
 def drills_table(drills: list[RecordedDrill]) -> str:
-    lines = [f"{agreeing(drills)} of {len(drills)} drills agree.", "",
-             "| drill | failed requests, real | napkin | lost writes, real | napkin | duplicates, real | napkin "
+    lines = ["| drill | failed requests, real | napkin | lost writes, real | napkin | duplicates, real | napkin "
              "| agrees |", "|---|---:|---:|---:|---:|---:|---:|---|"]
     for drill in drills:
         cells = [drill.title]

@@ -9,6 +9,7 @@ from .job import MET, SCENARIOS, VERDICTS, Job, RenewError, run
 from .record import Record, page_record, read
 
 FOLDERS = ["theory/tables", "theory", "published", "field", "drills"]  # in the order of the page
+HEADING = "## Results\n\n"  # without a total, which would mix theory with fitted drills
 
 
 def scenarios() -> list[Path]:
@@ -20,6 +21,12 @@ def sections_of(text: str) -> dict[Path, str]:
             for found in re.finditer(r"^### .*\n\n(\S+\.yaml).*\n(?:(?!### ).*\n)*", text, re.M)}
 
 
+def only_table(section: str) -> str:
+    """Leaves out the remarks of a run. Those of a drill repeat the page of its product."""
+    heading, file, *others = section.split("\n\n")
+    return "\n\n".join([heading, file, *(part for part in others if part.startswith("|") or not part)])
+
+
 def simulated_sections(job: Job, only: str) -> dict[Path, str]:
     done = run(job.napkin, "trust", "--quiet", *(["--only", only] if only else []), "--markdown", statuses=VERDICTS)
     # A fingerprint also changes if all values stay.
@@ -29,16 +36,16 @@ def simulated_sections(job: Job, only: str) -> dict[Path, str]:
         raise RenewError(f"the rows of napkin trust add up to '{heading}', but it prints:\n{done.stdout[:200]}")
     if done.returncode != MET:
         job.problems.append(f"napkin does not confirm all results of theory and publications:\n{done.stderr}")
-    return sections
+    return {path: only_table(text) if path.parent.name == "drills" else text for path, text in sections.items()}
 
 
 def renewed(job: Job, selections: list[str]) -> Record:
-    introduction, _, tables = read(TRUST).partition("## napkin: ")
+    introduction, _, tables = read(TRUST).partition(HEADING)
     sections = sections_of(tables)
     for only in selections:
         sections |= simulated_sections(job, only)
     tables = "".join(sections.get(path, "") for path in scenarios())
-    return page_record(TRUST, f"{introduction}{heading_of(read_rows(tables))}\n\n{tables}", has_prose=False)
+    return page_record(TRUST, introduction + HEADING + tables, has_prose=False)
 
 
 def drills(job: Job) -> Iterator[Record]:
