@@ -15,6 +15,7 @@ EXAMPLE = re.compile(r"Example \((.*)\):\n\n((?s:.*))")
 OTHER_LINES = re.compile(r".*\n(?: {4}.*\n)*")
 HAS_DEFAULT = re.compile(r";\s(?:default|optional|required)\b(?!:)")
 UNFINISHED = re.compile(r"(?:[;,|:]|\b(?:default|at|least|most|more|less|than|napkin|help)|\{[^}]*|\[[^]]*)$")
+KIND_HEADING = re.compile(r"## `(\w+)`\n")
 SHARED_KEYS = re.compile(r"^- \[(.*)\]\((\.\./shared_keys\.md#.*)\)$", re.M)
 SUMMARY_AFTER_SHARED_KEYS = re.compile(r"^(Besides the keys.*\n\n(?:- .*\n)+\n)(\w.*\n\n)", re.M)
 
@@ -44,16 +45,26 @@ def pieces(text: str) -> Iterator[re.Match[str]]:
 
 
 class HelpPage:
-    """Converts one page. A nested key has its path as its anchor, such as `readiness.every`."""
+    """Converts one page. A nested key has its path as its anchor, such as `readiness.every`.
+
+    On a page with several kinds, the path begins with the kind, as in `counters.start`.
+    """
 
     def __init__(self, text: str) -> None:
         self._anchors: set[str] = set()
-        self._level = "###" if "\n## " in text else "##"
+        self._level = "##"
+        self._prefix = ""
+        self.markdown = "".join(self._section(section) for section in re.split(r"(?m)^(?=## )", text))
+
+    def _section(self, text: str) -> str:
+        kind = KIND_HEADING.match(text)
+        self._prefix = f"{kind[1]}." if kind else ""
+        self._level = "###" if text.startswith("## ") else "##"
         markdown = SHARED_KEYS.sub(self._shared_keys, TEXT_BLOCK.sub(self._block, text))
-        self.markdown = SUMMARY_AFTER_SHARED_KEYS.sub(r"\2\1", markdown)
+        return SUMMARY_AFTER_SHARED_KEYS.sub(r"\2\1", markdown)
 
     def _new_anchor(self, name: str) -> str:
-        anchor = first = re.sub(r"[^\w.]", "", name.split(",")[0].replace("do: NAME", "do"))
+        anchor = first = self._prefix + re.sub(r"[^\w.]", "", name.split(",")[0].replace("do: NAME", "do"))
         number = 1
         while anchor in self._anchors:
             number += 1
@@ -68,7 +79,7 @@ class HelpPage:
     def _block(self, block: re.Match[str]) -> str:
         parts: list[str] = []
         path: list[str] = []
-        for piece in pieces(re.sub(r"\A\w+\n\n", "", block[1])):  # the first line repeats the title
+        for piece in pieces(block[1]):
             if piece.re in (ENTRY, PRODUCT_VALUE):
                 path[len(piece["indent"]) // 2 - 1:] = [piece["name"]]
                 name, level = ".".join(path), self._level + ("#" if path[1:] else "")

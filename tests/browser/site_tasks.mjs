@@ -36,6 +36,11 @@ test('a link leads to a nested key', async () => {
   assert.match(await page.innerText(':target + p'), /^duration/);
 });
 
+test('a link leads to the key of a rare kind', async () => {
+  await open('docs/reference/topics/other_kinds.html', '#counters.start');
+  assert.match(await page.innerText(':target + p'), /value of each counter/);
+});
+
 test('a diagram is drawn', async () => {
   await open('docs/models/caches.html');
   await page.locator('.diagram svg .actor').first().waitFor();

@@ -33,5 +33,7 @@ for file in [*pages, *source.glob("scenarios/**/*.yaml"), *source.glob("scenario
 
 if subprocess.call([source / "scripts/renew", "--check", "reference", "figures"], env=os.environ | {"NAPKIN": napkin}):
     faults.append("generated text is out of date; run scripts/renew")
+if subprocess.call([sys.executable, Path(__file__).with_name("reference_keys.py"), napkin, source]):
+    faults.append("the reference lacks a part of the help; correct its generator in scripts/records")
 if faults:
     sys.exit("FAILED:\n" + "\n".join(faults))
