@@ -13,7 +13,7 @@ from pathlib import Path
 from real_drills.ledger import MEASURES, Ledger, is_near
 
 from .job import ROOT, Job, RenewError
-from .record import Record, marked_record, read
+from .record import Record, marked_record, read, record_with_sentences
 
 TRUST = ROOT / "scenarios/TRUST.md"
 DRILLS_PAGE = ROOT / "docs/reference/drills.md"
@@ -146,13 +146,13 @@ def counts_table(rows: list[Row]) -> str:
     return "\n".join(lines)
 
 
-def headline(systems: list[System]) -> str:
+def field_scores(systems: list[System]) -> list[str]:
     errors = [abs(system.error) for system in systems]
     latencies = [error for system in systems for error in system.latency_errors.values()]
-    return (f"- For {len(systems)} measured systems on one laptop, the capacity is off by "
-            f"{statistics.median(errors):.0%} in the median and by {max(errors):.0%} at worst.\n"
-            f"- At {len(latencies)} loads below their capacity, the 95th percentile is off by "
-            f"{statistics.median(latencies):.0%} in the median.")
+    return [f"For {len(systems)} measured systems on one laptop, the capacity is off by "
+            f"{statistics.median(errors):.0%} in the median and by {max(errors):.0%} at worst.",
+            f"At {len(latencies)} loads below their capacity, the 95th percentile is off by "
+            f"{statistics.median(latencies):.0%} in the median."]
 
 
 def agreeing(drills: list[RecordedDrill]) -> int:
@@ -164,7 +164,7 @@ def score(blind: list[RecordedDrill]) -> str:
 
 
 def drills_headline(blind: list[RecordedDrill]) -> str:
-    return (f"- {agreeing(blind)} of {len(blind)} [blind predictions](docs/accuracy.md#blind-drills) of the damage of "
+    return (f"{agreeing(blind)} of {len(blind)} [blind predictions](docs/accuracy.md#blind-results) of the damage of "
             "a fault agree with real servers. Some errors are optimistic.")
 
 
@@ -197,7 +197,7 @@ def errors_table(systems: list[System]) -> str:
         limit = LIGHT_LOAD * system.capacity
         light = [error for load, error in system.latency_errors.items() if load < limit]
         heavy = [error for load, error in system.latency_errors.items() if load >= limit]
-        lines.append(f"| [{Path(system.file).stem}](../scenarios/{system.file}) | {system.name} | {system.error:+.0%} "
+        lines.append(f"| [{Path(system.file).stem}]({Path(system.file).name}) | {system.name} | {system.error:+.0%} "
                      f"| {median_text(light)} | {median_text(heavy)} |")
     return "\n".join(lines)
 
@@ -207,6 +207,7 @@ def records(_: Job) -> Iterator[Record]:
     systems = read_systems(rows)
     blind = [drill for drill in read_recorded_drills() if drill.is_blind] + read_ledger(Ledger(ROOT / BLIND))
     yield marked_record(TRUST, {"counts": counts_table(rows)})
-    yield marked_record(ROOT / "README.md", {"headline": headline(systems) + "\n" + drills_headline(blind)})
-    yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind)}**",
-                                                    "errors": f"{errors_table(systems)}\n\n{headline(systems)}"})
+    headlines = [*field_scores(systems), drills_headline(blind)]
+    yield marked_record(ROOT / "README.md", {"headline": "\n".join(f"- {line}" for line in headlines)})
+    yield marked_record(ROOT / "scenarios/field/README.md", {"errors": errors_table(systems)})
+    yield record_with_sentences(ROOT / "docs/accuracy.md", [*field_scores(systems), score(blind)])

@@ -75,3 +75,13 @@ def marked_record(path: Path, figures: dict[str, str]) -> Record:
             raise RenewError(f"expected <!-- figures: {name} --> and <!-- end --> in {path}")
         text = text[:place.start(1)] + figure + "\n" + text[place.end(1):]
     return page_record(path, text)
+
+
+def record_with_sentences(path: Path, sentences: list[str]) -> Record:
+    """Each sentence replaces the one that differs from it only in its numbers. A table's cell cannot hold a marker."""
+    text = read(path)
+    for sentence in sentences:
+        text, count = re.subn(r"\d+".join(map(re.escape, re.split(r"\d+", sentence))), sentence, text)
+        if count != 1:
+            raise RenewError(f"expected one sentence like '{sentence}' in {path}, found {count}")
+    return page_record(path, text)

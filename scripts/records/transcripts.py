@@ -39,12 +39,11 @@ def sample(job: Job) -> Iterator[Record]:
     scenario = re.search(r"^```yaml\n(# (\w+\.yaml)\n.*?)^```", read(page), re.M | re.S)
     if not scenario:
         raise RenewError(f"expected a block of YAML that begins with its file name in {page}")
-    first_command = re.search(r"^    scripts/run (\S+\.yaml)", read(page), re.M)
-    if not first_command:
-        raise RenewError(f"expected a line that gives a scenario to scripts/run in {page}")
+    plan_command = re.search(r"`scripts/run (plan [^`]*)`", read(page))
+    if not plan_command:
+        raise RenewError(f"expected a command `scripts/run plan ...` in {page}")
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, scenario[2]).write_text(scenario[1], encoding="utf-8")
         output = job.output("run", scenario[2], "--quiet", cwd=Path(folder))
-        first = job.output("run", first_command[1], "--quiet", "--out", Path(folder, "first"), cwd=ROOT)
-    verdict_and_objectives = "\n\n".join(first.split("\n\n")[:2])
-    yield marked_record(page, {"first": "\n" + block(verdict_and_objectives), "sample": "\n" + block(output)})
+        plan = job.output(*shlex.split(plan_command[1]), "--quiet", cwd=Path(folder))
+    yield marked_record(page, {"sample": "\n" + block(output), "plan": "\n" + block(plan)})

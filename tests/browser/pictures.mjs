@@ -15,12 +15,12 @@ const bottomOf = selector => page.$eval(selector, element => element.getBounding
 
 for (const name of names) {
   const isWhole = name === 'slice';  // its picture has only the replay, while a region is lost
-  await open(name, {slice: '#t=48', shop: '#t=16&view=rows'}[name]);
+  await open(name, {slice: '#t=48', shop: '#t=16&view=rows', catalog: '#t=25'}[name]);
   if (isWhole) await page.getByText('Show the regions').click();
   const path = join(folder, `${name}.png`);
   const y = isWhole ? await page.$eval('.diagram', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
   const withPanel = await bottomOf('.inside') + 16;
-  const height = isWhole || withPanel > 1500 ? await bottomOf('.strip') + 8 - y : withPanel;
+  const height = isWhole || name === 'catalog' || withPanel > 1500 ? await bottomOf('.strip') + 8 - y : withPanel;
   await page.screenshot({path, fullPage: true, clip: {x: 40, y, width: 1200, height}});
   execFileSync('cwebp', ['-quiet', '-q', '75', path, '-o', join(output, `${name}.webp`)]);
 }
