@@ -37,12 +37,7 @@ std::optional<Shortfall> shortfall_by_arithmetic(const ScenarioPlan& plan,
   }
   return Shortfall{.full = FullPart{busy.front().resource.name, busy.front().resource.load},
                    .calculated = collected(busy, [](const StateLoad& one) {
-                     const ResourceForecast& own = one.resource;
-                     return CalculatedLoad{.component = own.part == nullptr ? "" : own.part->name,
-                                           .resource = own.resource,
-                                           .load = own.load,
-                                           .state = one.state,
-                                           .text = own.in_words()};
+                     return calculated_load(one.resource, one.state);
                    })};
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "planning/calculated_load.h"
 #include "planning/load_search.h"
 #include "sim/base/script_error.h"
 #include "sim/kernel/time.h"
@@ -32,15 +33,6 @@ struct MonthlyObjective {
   double worst_share = 0;  ///< of the failed requests
   Verdict verdict = Verdict::kInconclusive;
   std::string check{};  ///< the setting of a health check that the worst fault lacks
-};
-
-/// A resource that is too busy by arithmetic.
-struct CalculatedLoad {
-  std::string component;  ///< empty for a line between regions
-  std::string resource;   ///< as a run names it
-  double load = 0;
-  std::string state{};  ///< "without web[0]"; may be empty
-  std::string text{};   ///< see ResourceForecast::in_words
 };
 
 /// The reasons why a run is not good enough. All are empty if it is.

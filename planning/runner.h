@@ -13,22 +13,12 @@
 #include <string>
 #include <vector>
 
+#include "planning/guess.h"
 #include "sim/compile/load_request.h"
 #include "sim/run/study.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
-
-/// An answer on the way to the confirmed one: a fleet that is probably enough, or a finding.
-struct Guess {
-  std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
-  double dollars = 0;                   ///< a month, for machines and storage
-  bool has_run = false;       ///< it has passed its first tests; else only arithmetic speaks for it
-  bool is_confirmed = false;  ///< it is enough, but the search goes on for a cheaper one
-  std::string finding{};      ///< "web is full at 970/s"; empty for a fleet
-  std::string runs{};         ///< that it rests on: "short runs of 1/4 of the system"; may be empty
-  std::uint64_t events = 0;   ///< of the search until then
-};
 
 /// A costly test that a search is about to run.
 struct Wait {

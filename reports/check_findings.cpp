@@ -54,7 +54,7 @@ Table verdicts_table(const CheckedScenario& scenario, const std::string& headlin
   for (const JudgedLine& line :
        worst_first(judged_lines(result), [](const JudgedLine& one) { return one.verdict; })) {
     table.add_row({mark_cell(line.verdict),
-                   {printable(expected_text(line))},
+                   {printable(expected_label(line))},
                    {printable(line.measured)},
                    {line.says.empty() ? "" : line.word}});
     const bool is_good_news = line.verdict == Verdict::kMet && line.word != "refuted";

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/check_findings.h"
 #include "reports/notice_text.h"
 #include "reports/skipped_text.h"
 #include "reports/verdicts.h"
@@ -18,7 +19,7 @@ namespace napkin::reports {
 namespace {
 
 std::string row(const JudgedLine& line) {
-  std::string text = escape_for_markdown(line.text);
+  std::string text = escape_for_markdown(line.label());
   for (const std::string& note : {line.says, line.reason, line.runs}) {
     text += note.empty() ? "" : "<br>" + escape_for_markdown(note);
   }
@@ -39,6 +40,15 @@ std::string code_block(std::string_view text) {
   return "\n" + block;
 }
 
+/// Nothing if the result judges nothing, or cannot be trusted.
+std::optional<Verdict> verdict_of_lines(const RunResult& result) {
+  std::optional<Verdict> worst;
+  for (const JudgedLine& line : judged_lines(result)) {
+    worst = worse_of(worst.value_or(Verdict::kMet), line.verdict);
+  }
+  return trouble_of(result).empty() ? worst : std::nullopt;
+}
+
 std::string section(const CheckedScenario& scenario) {
   const RunResult& result = scenario.result;
   const std::string name = result.scenario.name.empty() ? scenario.title() : result.scenario.name;
@@ -46,6 +56,11 @@ std::string section(const CheckedScenario& scenario) {
   if (!scenario.error.empty()) {
     return text + escape_for_markdown(scenario.file) + " could not be run:\n" +
            code_block(scenario.error) + "\n";
+  }
+  if (const std::optional<Verdict> verdict = verdict_of_lines(result)) {
+    text += fmt::format("**{}** {}\n\n",
+                        upper_case(to_string(*verdict)),
+                        escape_for_markdown(findings_of(scenario, *verdict, {}).headline()));
   }
   text += fmt::format("{}, {}, fingerprint {}\n\n",
                       escape_for_markdown(scenario.file),
@@ -78,7 +93,7 @@ std::string row_of_table(const CheckedScenario& row,
   const std::string word = line.verdict == Verdict::kMet ? line.word : "**" + line.word + "**";
   return fmt::format("| {} | {} | {} | {} | {} |\n",
                      escape_for_markdown(row.row),
-                     escape_for_markdown(expected_text(line)),
+                     escape_for_markdown(expected_label(line)),
                      escape_for_markdown(line.measured + line.precision),
                      word,
                      escape_for_markdown(source));

@@ -72,7 +72,7 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
     const std::optional<double> used = used_of_limit(objective);
     const Colour colour = colour_of(line.word);
     table.add_row({mark_cell(objective.verdict),
-                   {printable(line.text)},
+                   {printable(line.label())},
                    {printable(line.measured)},
                    {interval_text(objective), Colour::kDim},
                    {used ? bar_of(*used) : "", colour}});

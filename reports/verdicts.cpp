@@ -143,6 +143,14 @@ bool is_too_close_to_tell(const ExpectationResult& objective) {
          objective.reason.starts_with("too close to tell");
 }
 
+std::string JudgedLine::label() const {
+  return text == kStabilityLine ? "no lasting overload" : text;
+}
+
+std::string expected_label(const JudgedLine& line) {
+  return line.says.empty() ? line.label() : expected_text(line);
+}
+
 std::string expected_text(const JudgedLine& line) {
   return line.says.empty() ? line.text : line.text + " " + line.limit;  // objectives contain it
 }

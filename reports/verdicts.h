@@ -22,6 +22,9 @@ struct JudgedLine {
   SourcePosition position;
   std::string precision{};  ///< half of the interval relative to the value, " +-0.61%", if known
   std::string runs{};       ///< "0% to 10% in 5 runs; 4 missed", if the runs disagree
+
+  /// `text` for people. Beside a question mark, "the system is stable" would read as a statement.
+  [[nodiscard]] std::string label() const;
 };
 
 /// Where the values come from: "50s measured, seed 42"; or "50s measured, 4 runs from seed 42", if
@@ -38,6 +41,9 @@ struct JudgedLine {
 
 /// "p99(view) < 60ms", or for a claim "rate(view) 1k/s +-50%".
 [[nodiscard]] std::string expected_text(const JudgedLine& line);
+
+/// The same for people, see `JudgedLine::label`.
+[[nodiscard]] std::string expected_label(const JudgedLine& line);
 
 /// The objectives, then the claims, each in the order of the scenario.
 [[nodiscard]] std::vector<JudgedLine> judged_lines(const RunResult& result);

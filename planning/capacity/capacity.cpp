@@ -64,10 +64,8 @@ void announce_arithmetic(Trials& trials, CapacityReport& report) {
       report.conditions.survive.empty() ? std::nullopt : survival.busiest_forecast(plan);
   const bool is_of_loss = left && healthy / left->load < 0.99 * full->load;
   full = is_of_loss ? FullLoad{left->name(), healthy / left->load, "after the worst loss"} : full;
-  trials.announce({.finding = fmt::format("{}{} is full at {}",
-                                          full->state.empty() ? "" : full->state + ", ",
-                                          full->resource,
-                                          parameter.text(parameter.round(full->load)))});
+  const std::string load = parameter.text(parameter.round(full->load));
+  trials.announce({.finding = so_far::FullAt{full->state, full->resource, load}});
 }
 
 /// The scenario's own load and the advised one show how the latency rises, if that is cheap. A
@@ -115,15 +113,12 @@ void announce_confirmations(Trials& trials, const CapacityReport& report) {
     end = one.load;  // each run lies between the earlier ones
   }
   if (shown.highest) {
-    const CapacityAnswer& answer = report.answer;
-    trials.announce(
-        {.has_run = true,
-         .finding = shown.lowest
-                        ? fmt::format("the objectives hold at {}, but not for certain at {}",
-                                      answer.text(*shown.lowest),
-                                      answer.text(*shown.highest))
-                        : "the largest load is below " + answer.text(*shown.highest),
-         .runs = "runs of the whole system"});
+    const LoadParameter& parameter = report.answer.parameter;
+    trials.announce({.has_run = true,
+                     .finding = so_far::Bracket{.holds = load_text(parameter, shown.lowest),
+                                                .fails = load_text(parameter, shown.highest),
+                                                .is_miss = false},
+                     .runs = so_far::Runs::kWholeRuns});
   }
 }
 
@@ -236,12 +231,10 @@ Recovery find_recovery(Trials& trials,
     if (recovery.too_high) {
       trials.announce(
           {.has_run = true,
-           .finding = fmt::format(
-               "the objectives hold at {}, but the system recovers from a burst only {}",
-               parameter.text(holding),
-               recovery.load ? "at about " + parameter.text(*recovery.load)
-                             : "below " + parameter.text(*recovery.too_high)),
-           .runs = "runs with a burst"});
+           .finding = so_far::Burst{.holds = parameter.text(holding),
+                                    .recovers = load_text(parameter, recovery.load),
+                                    .collapses = load_text(parameter, recovery.too_high)},
+           .runs = so_far::Runs::kBursts});
     }
     return !collapse;
   });
@@ -311,11 +304,9 @@ CapacityReport find_capacity(Trials& trials,
         .survive = conditions.survive, .announces = true, .further = further_loads(trials, report)};
     search_and_confirm(trials, report, way);
     if (report.burst && report.confirmed) {
-      trials.announce(
-          {.has_run = true,
-           .finding = fmt::format("the objectives hold at {}, but a burst is not tested yet",
-                                  load.text(*report.confirmed)),
-           .runs = "a run of the whole system"});
+      trials.announce({.has_run = true,
+                       .finding = so_far::Burst{.holds = load.text(*report.confirmed)},
+                       .runs = so_far::Runs::kWholeRun});
       report.recovery = find_recovery(trials, load, *report.confirmed, *report.burst);
     }
     if (report.answer.capacity.load && !trials.ranges().empty()) {

@@ -83,17 +83,6 @@ std::optional<CapacityTrial> trial_by_arithmetic(const ScenarioPlan& whole,
                            *lack);
 }
 
-/// "the objectives hold at 345k/s, and are missed at 365k/s"; empty if no load is decided.
-std::string bracket_text(const CapacityAnswer& answer, const Capacity& found) {
-  const std::optional<double> holding = found.lowest ? found.lowest : found.load;
-  if (!holding) {
-    return found.highest ? "the objectives are missed at " + answer.text(*found.highest) : "";
-  }
-  return fmt::format("the objectives hold at {}{}",
-                     answer.text(*holding),
-                     found.highest ? ", and are missed at " + answer.text(*found.highest) : "");
-}
-
 /// A variant that does not survive a failure is not sustained.
 void add_failures_to(CapacityTrial& trial,
                      SurvivalTest& survival,
@@ -111,6 +100,10 @@ void add_failures_to(CapacityTrial& trial,
 
 }  // namespace
 
+std::optional<std::string> load_text(const LoadParameter& parameter, std::optional<double> load) {
+  return load ? std::optional(parameter.text(*load)) : std::nullopt;
+}
+
 LoadPoint load_point(double load, const RunResult& result) {
   return {load, verdict_lines(result), sweep_row(0, {}, result)};
 }
@@ -124,8 +117,12 @@ void search_capacity(Trials& trials,
   const LoadParameter& parameter = answer.parameter;
   const bool is_plan = way.standard != Standard::kLoadTest;
   const auto announce = [&](const Capacity& found) {
-    if (std::string text = bracket_text(answer, found); way.announces && !text.empty()) {
-      trials.announce({.has_run = true, .finding = std::move(text), .runs = "short runs"});
+    const std::optional<double> holding = found.lowest ? found.lowest : found.load;
+    if (way.announces && (holding || found.highest)) {
+      trials.announce({.has_run = true,
+                       .finding = so_far::Bracket{load_text(parameter, holding),
+                                                  load_text(parameter, found.highest)},
+                       .runs = so_far::Runs::kShortRuns});
     }
   };
   const auto run = [&](double load) -> LoadTrial {

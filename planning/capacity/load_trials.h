@@ -22,4 +22,8 @@ void search_capacity(Trials& trials,
                      const std::vector<std::string>& settings,
                      const SearchWay& way);
 
+/// The load in the user's spelling, if there is one.
+[[nodiscard]] std::optional<std::string> load_text(const LoadParameter& parameter,
+                                                   std::optional<double> load);
+
 }  // namespace napkin::planning

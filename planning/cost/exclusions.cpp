@@ -5,10 +5,6 @@
 #include <optional>
 #include <vector>
 
-#include <fmt/format.h>
-
-#include "planning/estimate_lines.h"
-#include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 #include "sim/model/steady_loads.h"
@@ -16,12 +12,12 @@
 
 namespace napkin::planning {
 
-std::string lack_of_cores(const ScenarioPlan& plan,
-                          const SurvivalTest& survival,
-                          bool must_be_certain) {
+std::optional<Exclusion> lack_of_cores(const ScenarioPlan& plan,
+                                       const SurvivalTest& survival,
+                                       bool must_be_certain) {
   for (const ResourceForecast& overload : forecast_overloads(plan)) {
     if (overload.servers) {
-      return overload.in_words();
+      return calculated_load(overload);
     }
   }
   const std::optional<ForecastLoad> busiest = survival.busiest_forecast(plan);
@@ -30,26 +26,22 @@ std::string lack_of_cores(const ScenarioPlan& plan,
                   std::ranges::count(plan.controls, false, &Control::is_size) > 0);
   if (!busiest || adds_cores || busiest->work_bound.may_be_less ||
       busiest->load < (must_be_certain ? kBusyMost : 1)) {
-    return "";
+    return std::nullopt;
   }
   const double healthy = busiest->work_seconds_per_second / static_cast<double>(busiest->cores());
-  return fmt::format(
-      "{}{} would be {:.0f}% busy",
-      busiest->load > healthy / busiest->servers->speed * 1.0001 ? "after a failure, " : "",
-      busiest->name(),
-      100 * busiest->load);
+  return BusyCores{
+      busiest->name(), busiest->load, busiest->load > healthy / busiest->servers->speed * 1.0001};
 }
 
-std::string lack_of_room(const ScenarioPlan& plan, const DataGrowth& growth, double reserve) {
+std::optional<Exclusion> lack_of_room(const ScenarioPlan& plan,
+                                      const DataGrowth& growth,
+                                      double reserve) {
   for (const StoredData& data : stored_data(plan, growth)) {
     if (const double level = data.level() * (1 + reserve); level > 1) {
-      return fmt::format("{} needs {} on each instance, and has {}",
-                         data.name(),
-                         amount(level * data.room.value_or(0), "B"),
-                         amount(data.room.value_or(0), "B"));
+      return FullDisk{data.name(), level * data.room.value_or(0), data.room.value_or(0)};
     }
   }
-  return "";
+  return std::nullopt;
 }
 
 bool is_extension(const ScenarioPlan& plan, const ScenarioPlan& before, bool only_data) {
@@ -75,7 +67,7 @@ bool is_extension(const ScenarioPlan& plan, const ScenarioPlan& before, bool onl
   return true;
 }
 
-std::string changed_fixed_value(const ScenarioPlan& plan, const SystemModel& written) {
+std::optional<Exclusion> changed_fixed_value(const ScenarioPlan& plan, const SystemModel& written) {
   for (const ComponentModel& before : written.components()) {
     for (const std::string& key : before.fixed_keys) {
       const ScenarioPlan::Part* const part = plan.find_part(before.name());
@@ -91,11 +83,11 @@ std::string changed_fixed_value(const ScenarioPlan& plan, const SystemModel& wri
                              std::ranges::count_if(written.plan().warnings, is_cap);
       if (has_value && now.product == before.product &&
           (is_capped || find_in(now.fixed_keys, key) == nullptr)) {
-        return fmt::format("{} fixes {} at {}", before.product, key, written.value_text(key));
+        return FixedByProduct{before.product, key, written.value_text(key)};
       }
     }
   }
-  return "";
+  return std::nullopt;
 }
 
 }  // namespace napkin::planning

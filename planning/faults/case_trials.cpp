@@ -87,14 +87,8 @@ Survival as_for(const FailureCase& failure, Survival equal) {
   return equal;
 }
 
-Guess answer_about(const FailureCase& failure, Verdict verdict, std::string runs) {
-  return {.has_run = true,
-          .finding = fmt::format("it {} the loss of {}",
-                                 verdict == Verdict::kMet      ? "survives"
-                                 : verdict == Verdict::kMissed ? "does not survive"
-                                                               : "may or may not survive",
-                                 failure.text()),
-          .runs = std::move(runs)};
+Guess answer_about(const FailureCase& failure, Verdict verdict, so_far::Runs runs) {
+  return {.has_run = true, .finding = so_far::Loss{failure.text(), verdict}, .runs = runs};
 }
 
 void test_at_full_load(Trials& trials,
@@ -131,7 +125,7 @@ void test_at_full_load(Trials& trials,
       replace_case(full, report);
     }
     trials.tell("without " + full.failure.text(), full.verdict);
-    trials.note_answer(answer_about(full.failure, full.verdict, "a trial at the full load"));
+    trials.note_answer(answer_about(full.failure, full.verdict, so_far::Runs::kFullLoad));
     if (full.verdict == Verdict::kMissed && !last_event) {
       last_event = trials.effort().events + kEventsAfterMiss;
     }

@@ -25,7 +25,7 @@ using CaseJudge = std::function<Survival(FaultTrials& faults, const FailureCase&
 [[nodiscard]] Survival as_for(const FailureCase& failure, Survival equal);
 
 /// The answer so far, which rests on these `runs`.
-[[nodiscard]] Guess answer_about(const FailureCase& failure, Verdict verdict, std::string runs);
+[[nodiscard]] Guess answer_about(const FailureCase& failure, Verdict verdict, so_far::Runs runs);
 
 /// Gives the worst of the ranked cases the full load. If they pass, so do the others of their
 /// group. After a miss the answer is certain, so each group has only its worst case for sure.

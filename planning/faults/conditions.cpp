@@ -277,11 +277,7 @@ void SurvivalTest::announce_busiest(const std::vector<std::string>& settings) co
     state = "after the worst loss";
   }
   if (busiest.busy > 0) {
-    trials_.announce({.finding = fmt::format("{}{}no part is busier than {}, at {:.0f}%",
-                                             state,
-                                             state.empty() ? "" : ", ",
-                                             busiest.name,
-                                             100 * busiest.busy)});
+    trials_.announce({.finding = so_far::Busiest{state, busiest.name, busiest.busy}});
   }
 }
 

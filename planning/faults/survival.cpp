@@ -105,10 +105,10 @@ void add_cases(Trials& trials,
     trials.add_runs(one.effort, one.highest_load);
     if (group == 0 && !one.survivals.empty()) {
       const Survival& first = one.survivals.front();
-      trials.note_answer(
-          answer_about(first.failure,
-                       first.verdict,
-                       first.load_share < 1 ? "trials at a lower load" : "the first trials"));
+      trials.note_answer(answer_about(
+          first.failure,
+          first.verdict,
+          first.load_share < 1 ? so_far::Runs::kLowerLoad : so_far::Runs::kFirstTrials));
     }
     stop_reason = stop_reason.empty() ? one.stop_reason : stop_reason;
     report.unjudged += groups[group].size() - one.survivals.size();

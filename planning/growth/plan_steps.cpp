@@ -23,14 +23,14 @@ namespace {
 /// The reason of the most expensive configuration, or of one that may be enough.
 DeadEnd dead_end_of(const Grid& grid, const std::vector<Configuration>& all, std::int64_t month) {
   using State = Configuration::State;
-  DeadEnd end{month, {.arithmetic = "planning.vary allows no fleet as large as the present one"}};
+  DeadEnd end{month, {.arithmetic = NoLargerFleet{}}};
   for (const Configuration& one : all) {
     const bool is_open = one.state == State::kUnsure || one.state == State::kUnpriced;
     if (one.state != State::kExceeded && one.state != State::kOpen &&
         (is_open || end.limit.verdict == Verdict::kMissed)) {
       end.settings = grid.settings(one.point);
       end.limit = {is_open ? Verdict::kInconclusive : Verdict::kMissed,
-                   one.overload,
+                   one.exclusion,
                    one.shortfall,
                    one.misfit,
                    one.state == State::kUnpriced ? one.without_price : Settings()};
@@ -218,7 +218,7 @@ class StepSearch {
     const ScenarioPlan plan = trials_.whole_plan(joined(load_of(month), fleet));
     Limit limit{.arithmetic = lack_of_room(plan, demand(month).data, plan_.keys.reserve),
                 .misfit = lack_of_memory(plan)};
-    if (!limit.arithmetic.empty()) {
+    if (limit.arithmetic) {
       const StoredData data =
           std::ranges::max(stored_data(plan, demand(month).data), {}, &StoredData::level);
       limit.full = {data.name(), data.level()};
@@ -226,12 +226,12 @@ class StepSearch {
     } else {
       limit.arithmetic = lack_of_cores(plan, examiner_.survival(), true);
       const std::optional<ForecastLoad> busiest = examiner_.survival().busiest_forecast(plan);
-      if (!limit.arithmetic.empty() && busiest && busiest->load >= kBusyMost) {
+      if (limit.arithmetic && busiest && busiest->load >= kBusyMost) {
         limit.full = {busiest->name(), busiest->load};
         limit.is_after_loss = plan_.keys.survive && busiest->load > 1.001 * busiest_load(plan);
       }
     }
-    return limit.arithmetic.empty() && !limit.misfit ? std::nullopt : std::optional(limit);
+    return !limit.arithmetic && !limit.misfit ? std::nullopt : std::optional(limit);
   }
 
   [[nodiscard]] std::optional<Limit> limit_by_runs(const Settings& fleet,
@@ -240,7 +240,8 @@ class StepSearch {
     const Examination& one = examiner_.examine(fleet, duty_in(month), rigour);
     return one.outcome.verdict == Verdict::kMet
                ? std::nullopt
-               : std::optional(Limit{one.outcome.verdict, "", one.outcome.shortfall, one.misfit});
+               : std::optional(
+                     Limit{one.outcome.verdict, std::nullopt, one.outcome.shortfall, one.misfit});
   }
 
   /// Moves the last month of a step as far as its fleet is enough. Returns the limit in the month

@@ -436,7 +436,7 @@ WholePlan make_whole_plan(Trials& trials,
   });
   if (const std::optional<Guess> best = trials.best_so_far()) {
     plan.best_so_far = plan.guess;
-    plan.finding_so_far = best->finding.empty() ? std::nullopt : best;
+    plan.finding_so_far = best->finding ? best : std::nullopt;
   }
   std::erase_if(plan.curve, [](const LoadPoint& one) { return one.load == 0; });  // not finished
   plan.stop_reason = trials.stop_reason();

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "planning/capacity/capacity.h"
+#include "planning/cost/exclusions.h"
 #include "planning/faults/availability.h"
 #include "planning/growth/demand.h"
 #include "planning/search/cost_search.h"
@@ -23,8 +24,8 @@ namespace napkin::planning {
 
 /// Why a fleet is not enough.
 struct Limit {
-  Verdict verdict = Verdict::kMissed;  ///< inconclusive: it may be enough
-  std::string arithmetic{};            ///< the reason if no run was needed
+  Verdict verdict = Verdict::kMissed;     ///< inconclusive: it may be enough
+  std::optional<Exclusion> arithmetic{};  ///< the reason if no run was needed
   Shortfall shortfall{};
   std::optional<MachineMisfit> misfit{};
   std::vector<std::string> without_price{};

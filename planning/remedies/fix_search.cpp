@@ -245,8 +245,8 @@ class FixSearch {
   Observation observe(const Settings& settings, Rigour rigour) {
     try {
       const ScenarioPlan plan = trials_.written(joined(duty_.settings, settings)).plan;
-      const std::string lack = lack_of_cores(plan, examiner_.survival(), true);
-      if ((!lack.empty() && lack == lack_of_cores(written_.plan, examiner_.survival(), true)) ||
+      const std::optional<Exclusion> lack = lack_of_cores(plan, examiner_.survival(), true);
+      if ((lack && lack == lack_of_cores(written_.plan, examiner_.survival(), true)) ||
           (lack_of_memory(plan) && !lack_of_memory(written_.plan))) {
         return {};
       }

@@ -136,9 +136,7 @@ Guess unrefuted_guess(const Examiner& examiner, const Duty& duty, const PriceBoo
     }
     refuted = guess ? guess->settings : refuted;
   }
-  return {.has_run = true,
-          .finding = fmt::format("not even {} is enough", fmt::join(refuted, ", ")),
-          .runs = "the runs so far"};
+  return {.has_run = true, .finding = so_far::NoFleet{refuted}, .runs = so_far::Runs::kAllSoFar};
 }
 
 }  // namespace napkin::planning

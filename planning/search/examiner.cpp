@@ -28,25 +28,19 @@ void announce_test(Trials& trials,
                    const Settings& fleet,
                    const Duty& duty,
                    const Examination& one) {
-  const std::string name =
-      fleet.empty() ? "today's fleet" : fmt::format("{}", fmt::join(fleet, ", "));
   const std::vector<Guess>& told = trials.guesses();
-  const bool is_met = one.outcome.verdict == Verdict::kMet;
-  const bool withdraws =
-      !is_met && !told.empty() && told.back().finding.starts_with(name + " meets ");
+  const auto* const last = told.empty() || !told.back().finding
+                               ? nullptr
+                               : std::get_if<so_far::TestedFleet>(&*told.back().finding);
+  const bool withdraws = one.outcome.verdict != Verdict::kMet && last != nullptr &&
+                         last->fleet == fleet && last->verdict == Verdict::kMet;
   if (!withdraws && (!one.run || one.outcome.verdict == Verdict::kInconclusive ||
                      std::ranges::any_of(told, &Guess::has_run))) {
     return;
   }
   trials.announce({.has_run = true,
-                   .finding = fmt::format("{} {} the objectives{}{}",
-                                          name,
-                                          is_met                                    ? "meets"
-                                          : one.outcome.verdict == Verdict::kMissed ? "misses"
-                                                                                    : "may miss",
-                                          duty.settings.empty() ? "" : " with ",
-                                          fmt::join(duty.settings, ", ")),
-                   .runs = withdraws ? "further tests" : "a first run"});
+                   .finding = so_far::TestedFleet{fleet, duty.settings, one.outcome.verdict},
+                   .runs = withdraws ? so_far::Runs::kFurtherTests : so_far::Runs::kFirstRun});
 }
 
 SurvivalTest::Scope scope_of(Rigour rigour) {

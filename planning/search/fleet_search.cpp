@@ -121,18 +121,18 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
   if (one.cost >= question_.cost_below) {
     return;
   }
-  for (const std::string& reason :
+  for (const std::optional<Exclusion>& reason :
        {changed_fixed_value(plan, written),
         lack_of_cores(plan, examiner_.survival(), question_.allows || question_.is_proposed),
         lack_of_room(plan, question_.data, examiner_.conditions().reserve)}) {
-    one.overload = one.overload.empty() ? reason : one.overload;
+    one.exclusion = one.exclusion ? one.exclusion : reason;
   }
-  if (const auto lack = one.overload.empty()
+  if (const auto lack = !one.exclusion
                             ? shortfall_by_arithmetic(plan, examiner_.survival().states(plan))
                             : std::nullopt;
       lack && (question_.allows || question_.is_proposed ||
                verdict_by_arithmetic(*lack) == Verdict::kMissed)) {
-    one.overload = lack->calculated.front().text;
+    one.exclusion = lack->calculated.front();
   }
   if (!question_.is_proposed || !lack_of_memory(written.plan())) {
     one.misfit = lack_of_memory(plan);
@@ -146,7 +146,7 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
   }
   one.overbooks = !overbooked_servers(plan).empty();
   one.packings = packings_of(plan);
-  one.state = !one.overload.empty()                                 ? State::kFull
+  one.state = one.exclusion                                         ? State::kFull
               : one.misfit                                          ? State::kMisfit
               : bill.without_price.empty() || question_.is_proposed ? State::kOpen
                                                                     : State::kUnpriced;
@@ -252,7 +252,7 @@ void FleetSearch::note(Configuration& one, const Examination& examination) {
   const Verdict verdict = examination.outcome.verdict;
   if (!examination.run) {
     one.shortfall = examination.outcome.shortfall;
-    one.overload = one.shortfall.calculated.front().text;
+    one.exclusion = one.shortfall.calculated.front();
     one.row.values = one.values;
     one.row.verdict = to_string(verdict);
     one.state = verdict == Verdict::kMissed ? State::kFull : State::kUnsure;

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "planning/cost/bill.h"
+#include "planning/cost/exclusions.h"
 #include "planning/grid.h"
 #include "planning/search/examiner.h"
 #include "planning/search/key_effects.h"
@@ -45,9 +46,9 @@ struct Configuration {
   std::vector<std::string> values;
   double cost = 0;  ///< machines and storage, in dollars a month; a lower bound until its run
   State state = State::kOpen;
-  SweepRow row{};          ///< if it was simulated
-  Shortfall shortfall{};   ///< if it was simulated
-  std::string overload{};  ///< the forecast that rules it out, for kFull
+  SweepRow row{};                        ///< if it was simulated
+  Shortfall shortfall{};                 ///< if it was simulated
+  std::optional<Exclusion> exclusion{};  ///< what rules it out, for kFull
   std::optional<MachineMisfit> misfit{};
   std::vector<std::string> without_price{};
   Bill bill{};  ///< if it was simulated

@@ -171,7 +171,7 @@ std::string objective_row(const ExpectationResult& objective) {
       "<td class=\"m\">{10}</td></tr>\n",
       colour,
       word,
-      escaped(line.text),
+      escaped(line.label()),
       escaped(line.position.file),
       line.position.line,
       escaped(in_words(objective)),

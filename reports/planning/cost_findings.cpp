@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/planning/interim_text.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
@@ -48,7 +49,8 @@ std::string last_trouble(const CostReport& search) {
   std::string trouble;
   for (const Configuration& one : search.configurations) {
     if (one.state == State::kMissed || one.state == State::kFull) {
-      trouble = one.state == State::kFull ? one.overload : harm_clause(one.shortfall);
+      trouble = one.state == State::kFull && one.exclusion ? exclusion_text(*one.exclusion)
+                                                           : harm_clause(one.shortfall);
     } else if (one.state == State::kMisfit) {
       trouble = misfit_text(*one.misfit);
     }
@@ -196,7 +198,7 @@ std::vector<html::Chart> cost_charts(const CostReport& report) {
 /// Why a configuration got no run; empty if it got one.
 std::string_view reason_without_run(const Configuration& one) {
   return !one.row.measures.empty()       ? ""
-         : !one.overload.empty()         ? "full by arithmetic"
+         : one.exclusion                 ? "full by arithmetic"
          : one.state == State::kExceeded ? "a larger one missed"
          : one.state == State::kMisfit   ? "machine too small"
          : one.state == State::kUnpriced ? "no price"

@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "reports/planning/availability_findings.h"
+#include "reports/planning/interim_text.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_reasons.h"
 #include "reports/planning/search_text.h"
@@ -312,9 +313,9 @@ std::string limit_text(const planning::Limit& limit) {
   if (!limit.without_price.empty()) {
     return fmt::format("there is no price for {}", fmt::join(limit.without_price, ", "));
   }
-  const std::string text = !limit.arithmetic.empty() ? limit.arithmetic
-                           : limit.misfit            ? misfit_text(*limit.misfit)
-                                                     : trouble_text(limit.shortfall);
+  const std::string text = limit.arithmetic ? exclusion_text(*limit.arithmetic)
+                           : limit.misfit   ? misfit_text(*limit.misfit)
+                                            : trouble_text(limit.shortfall);
   if (text.empty() || limit.verdict == Verdict::kMissed) {
     return text.empty() ? "no run confirms the load" : text;
   }

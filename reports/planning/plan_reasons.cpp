@@ -139,7 +139,7 @@ std::string limit_in_words(const WholePlan& plan,
            (limit.is_after_loss ? " after " + survived_text(plan.keys.survive.value()) : "");
   }
   const Shortfall& shortfall = limit.shortfall;
-  if (!limit.arithmetic.empty() || limit.misfit || !limit.without_price.empty()) {
+  if (limit.arithmetic || limit.misfit || !limit.without_price.empty()) {
     return limit_text(limit);
   }
   // A busy resource is no reason for the harm that a dead server does.

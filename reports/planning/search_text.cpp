@@ -11,6 +11,7 @@
 #include "reports/bottleneck_text.h"
 #include "reports/cause_text.h"
 #include "reports/planning/availability_findings.h"
+#include "reports/planning/interim_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -98,7 +99,7 @@ std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice)
                        objective->worst_fault);
   }
   if (!shortfall.calculated.empty()) {
-    const auto texts = collected(shortfall.calculated, &planning::CalculatedLoad::text);
+    const auto texts = collected(shortfall.calculated, demand_text);
     return fmt::format("By arithmetic: {}.", fmt::join(texts, "; "));
   }
   if (!shortfall.run) {
@@ -126,14 +127,13 @@ std::string guess_clause(const planning::Guess& guess, const Currency& currency)
                                 ? "today's fleet"
                                 : fmt::format("{}", fmt::join(guess.settings, " and "));
   const std::string finding =
-      !guess.finding.empty() ? guess.finding
-                             : fmt::format("{} {} enough, at {} a month for machines and storage",
-                                           fleet,
-                                           guess.is_confirmed ? "is" : "may be",
-                                           money(guess.dollars, currency));
-  return finding + (!guess.runs.empty() ? " (in " + guess.runs + ")"
-                    : guess.has_run     ? ""
-                                        : " (by arithmetic)");
+      guess.finding ? finding_text(*guess.finding)
+                    : fmt::format("{} {} enough, at {} a month for machines and storage",
+                                  fleet,
+                                  guess.is_confirmed ? "is" : "may be",
+                                  money(guess.dollars, currency));
+  const std::string runs = runs_text(guess.runs);
+  return finding + (!runs.empty() ? " (in " + runs + ")" : guess.has_run ? "" : " (by arithmetic)");
 }
 
 std::string guess_text(const std::optional<planning::Guess>& guess, const Currency& currency) {
@@ -143,12 +143,12 @@ std::string guess_text(const std::optional<planning::Guess>& guess, const Curren
 Json guess_json(const std::optional<planning::Guess>& guess) {
   return !guess ? Json()
                 : Json(Json::Object{
-                      {"dollars_per_month", guess->finding.empty() ? Json(guess->dollars) : Json()},
+                      {"dollars_per_month", guess->finding ? Json() : Json(guess->dollars)},
                       {"events", guess->events},
-                      {"finding", guess->finding},
+                      {"finding", guess->finding ? finding_text(*guess->finding) : ""},
                       {"has_run", guess->has_run},
                       {"is_confirmed", guess->is_confirmed},
-                      {"runs", guess->runs},
+                      {"runs", runs_text(guess->runs)},
                       {"settings", guess->settings}});
 }
 

@@ -30,7 +30,7 @@ std::string title(const CheckedScenario& scenario, const SummaryOptions& options
 
 void add(Table& table, const JudgedLine& line) {
   table.add_row({{upper_case(line.word), colour_of(line.word)},
-                 {printable(expected_text(line))},
+                 {printable(expected_label(line))},
                  {printable(line.measured)}});
   const bool is_good_news = line.verdict == Verdict::kMet && line.word != "refuted";
   for (const std::string& note :
@@ -99,7 +99,7 @@ std::string check_text(std::span<const CheckedScenario> rows, const SummaryOptio
     for (const JudgedLine& line : judged_lines(row.result)) {
       table.add_row({{upper_case(line.word), colour_of(line.word)},
                      {name},
-                     {printable(expected_text(line))},
+                     {printable(expected_label(line))},
                      {printable(line.measured + line.precision)}});
       if (line.verdict != Verdict::kMet && !line.reason.empty()) {
         table.add_note(printable(line.reason));

@@ -178,7 +178,7 @@ std::vector<Table::Cell> component_row(const ComponentResult& component) {
 }
 
 void add_judged(Table& table, const JudgedLine& line, const std::string& interval = {}) {
-  table.add_row({{printable(line.text)},
+  table.add_row({{printable(line.label())},
                  {printable(line.measured) + interval},
                  {printable(line.limit)},
                  {upper_case(line.word), colour_of(line.word)}});

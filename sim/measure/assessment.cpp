@@ -76,7 +76,7 @@ Verdict worst_of_objectives(const RunResult& result) {
 }
 
 ExpectationResult stability_line(const RunResult& result, const Overload& overload) {
-  return {.text = "the system is stable",
+  return {.text = std::string(kStabilityLine),
           .position =
               result.expectations.empty() ? SourcePosition{} : result.expectations.front().position,
           .verdict = Verdict::kInconclusive,

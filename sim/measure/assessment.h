@@ -46,6 +46,9 @@ using Assessment = std::vector<Finding>;
 /// The worst verdict among the objectives and the findings. Claims do not count.
 [[nodiscard]] Verdict verdict_of(const RunResult& result, Standard standard);
 
+/// The name of the line for an overload that no objective shows. Scripts find it by this name.
+inline constexpr std::string_view kStabilityLine = "the system is stable";
+
 /// The verdicts that reports list: those of the objectives, and a line for a finding that decides
 /// the verdict under the standard of the result, if no objective shows it.
 [[nodiscard]] std::vector<ExpectationResult> verdict_lines(const RunResult& result);

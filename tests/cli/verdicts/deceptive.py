@@ -111,7 +111,7 @@ expect: [p99(page) < 110ms, error_rate(page) < 0.5%]
 
     def test_an_overloaded_fleet_gets_no_run_and_a_full_fix_names_a_roomier_one(self):
         report = json.loads(self.napkin(0, "plan --fix --json", self.POOLS, "expect=[p99(page) < 500ms]"))
-        self.assertTrue(report["cause"].startswith("By arithmetic: load 1.5 at app"), report["cause"])
+        self.assertTrue(report["cause"].startswith("By arithmetic: app needs "), report["cause"])
         self.assertEqual(report["fixes"][0]["settings"], ["app.replicas=4"])
         self.assertAlmostEqual(report["busiest"]["busy"], 0.75, delta=0.01)
         self.assertEqual(report["with_room"]["settings"], ["app.replicas=5"])
