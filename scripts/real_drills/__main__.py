@@ -1,18 +1,15 @@
 """Runs drills with real servers and in napkin, and prints their counts side by side. See scripts/drills."""
 
 import argparse
-import asyncio
-import signal
 import sys
-from collections.abc import Awaitable, Callable
 from pathlib import Path
 
-from .clients import FAILURES
 from .imported_proxy import IMPORTED, LEDGER, ImportedProxy
-from .lab import DrillError, Lab
+from .lab import DrillError
 from .ledger import MEASURES, Ledger, is_near, means_of
 from .load import IS_REHEARSAL, Counts, Load, Outage
 from .maintenance import EtcdRoll, PatroniSwitchover
+from .measurement import Drill, end_on_signals, measure
 from .mongodb import ReplicaSet
 from .name_server import Gdnsd
 from .node_libraries import Grpc, Ioredis, NodePostgres, SlowQueries
@@ -22,8 +19,6 @@ from .redis_drills import Cluster, ForcedFailover, LongCommand, Sentinel
 from .simulation import predict, simulate
 from .stores import Etcd, PostgresStandby
 from .websocket import Devices, WebSockets
-
-Drill = Callable[[Lab], Awaitable[Counts]]
 
 # Each drill has the load and the timeline of the scenario with its name.
 DRILLS: dict[str, Drill] = {
@@ -75,23 +70,9 @@ DRILLS: dict[str, Drill] = {
 }
 LATENESS_MAX = 0.3  # seconds; a run whose client was later measures the machine instead of the servers
 ATTEMPTS = 2  # for a valid run
-SECONDS_MAX = 400  # of one run
 AGREES, DIFFERS, BROKEN, INVALID = 0, 1, 2, 3  # exit statuses
 VERDICTS = {AGREES: "agrees", DIFFERS: "DIFFERS", INVALID: "not valid"}
 ROW = "{:<24}{:>7}{:>8}{:>8}{:>8}{:>8}{:>8}{:>9}  {}"
-
-
-def measure(drill: Drill, scratch: Path) -> Counts:
-    lab = Lab(scratch)
-    try:
-        return asyncio.run(asyncio.wait_for(drill(lab), SECONDS_MAX))
-    except (DrillError, *FAILURES) as error:
-        logs = [server.last_words() for server in lab.servers if (server.process.poll() or 0) > 0]
-        raise DrillError("\n".join([str(error) or type(error).__name__, *logs])) from error
-    finally:
-        held = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
-        lab.close()
-        signal.pthread_sigmask(signal.SIG_SETMASK, held)
 
 
 def agrees(real: dict[str, int], simulated: dict[str, float], is_blind: bool) -> bool:
@@ -182,8 +163,7 @@ def main() -> int:
         return 0
     if arguments.scratch is None:
         parser.error("start this program with scripts/drills")
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, lambda received, _: sys.exit(128 + received))
+    end_on_signals()
     print(f"{'':24}{'failed requests':>15}{'lost writes':>16}{'duplicates':>16}{'client':>9}")
     print(ROW.format("drill", *["real", "napkin"] * 3, "late by", "").rstrip(), flush=True)
     statuses = {perform(name, arguments) for name in names}

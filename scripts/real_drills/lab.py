@@ -15,7 +15,8 @@ from pathlib import Path
 HOST = "127.0.0.1"
 PROGRAM_FOLDERS = ["usr/bin", "usr/sbin", "usr/lib/postgresql/15/bin"]
 # A killed PostgreSQL would leave its shared memory behind, and a killed Patroni its PostgreSQL, which is not its child.
-ENDING_SIGNALS = {"postgres": signal.SIGQUIT, "patroni": signal.SIGTERM}
+# A killed nginx would leave its workers.
+ENDING_SIGNALS = {"postgres": signal.SIGQUIT, "patroni": signal.SIGTERM, "nginx": signal.SIGTERM}
 
 
 class DrillError(Exception):

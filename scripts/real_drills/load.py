@@ -25,6 +25,7 @@ class Counts:
     slow: int | None = None  # successful requests above a limit of the drill; None: it has no limit
     lateness: float = 0  # the longest delay of the client in sending a request, in seconds
     usual_failures: int = 0  # at most this many requests fail without a fault
+    answers: list[int] = field(default_factory=list)  # of each server behind a proxy
 
     @property
     def failed(self) -> int:

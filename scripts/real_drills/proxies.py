@@ -52,10 +52,14 @@ class Proxy:
 
 
 def start_nginx(lab: Lab, port: int, servers: list[int], setting: str) -> None:
+    start_nginx_with(lab, port, " ".join(f"server {HOST}:{server};" for server in servers), setting)
+
+
+def start_nginx_with(lab: Lab, port: int, upstream: str, setting: str, workers: int = 1) -> None:
     folders = " ".join(f"{use}_temp_path buffers;" for use in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-    upstream = " ".join(f"server {HOST}:{server};" for server in servers)
+    processes = "master_process off" if workers == 1 else f"worker_processes {workers}"
     lab.start("nginx", "-p", lab.folder, "-e", "stderr", "-c", lab.write("nginx.conf", f"""
-        daemon off; master_process off; pid nginx.pid;
+        daemon off; {processes}; pid nginx.pid;
         events {{ worker_connections 4096; }}
         http {{
           access_log off; {folders}

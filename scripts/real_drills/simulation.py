@@ -11,17 +11,21 @@ from .lab import DrillError
 SEEDS = range(1, 6)
 
 
-def output_of(napkin: str, scenario: Path, scratch: Path, *options: str) -> Any:
-    """The content of result.json."""
-    with tempfile.TemporaryDirectory(dir=scratch) as results:
-        try:
-            done = subprocess.run([napkin, "run", str(scenario), "--json", "--out", results, *options],
-                                  capture_output=True, text=True, check=False)
-        except OSError as error:
-            raise DrillError(str(error)) from error
+def answer_of(napkin: str, *arguments: str) -> Any:
+    """What a command that ends with a verdict prints as JSON."""
+    try:
+        done = subprocess.run([napkin, *arguments, "--json"], capture_output=True, text=True, check=False, timeout=300)
+    except (OSError, subprocess.TimeoutExpired) as error:
+        raise DrillError(str(error)) from error
     if done.returncode not in (0, 1, 3):  # the verdicts
         raise DrillError(done.stderr.strip() or f"napkin ended with status {done.returncode}")
     return json.loads(done.stdout)
+
+
+def output_of(napkin: str, scenario: Path, scratch: Path, *options: str) -> Any:
+    """The content of result.json."""
+    with tempfile.TemporaryDirectory(dir=scratch) as results:
+        return answer_of(napkin, "run", str(scenario), "--out", results, *options)
 
 
 def simulate(napkin: str, scenario: Path, scratch: Path, *options: str) -> dict[str, float]:

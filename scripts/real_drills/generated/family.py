@@ -10,7 +10,13 @@ from ..load import Counts
 Json = dict[str, Any]
 Description = Json  # all that defines one drill, as plain JSON data; the records store it
 # The counts of one run, named as in Counts.by_measure(): "failed", "slow", "lost" and "duplicated" are harms.
+# A real run also has "sent". Behind a proxy, both have the answers of each server.
 Tally = dict[str, int]
+SERVER = "server "  # begins the name of a count of answers
+
+
+def answers_tally(answers: list[int]) -> Tally:
+    return {f"{SERVER}{number}": count for number, count in enumerate(answers)}
 
 
 @dataclass(frozen=True)
