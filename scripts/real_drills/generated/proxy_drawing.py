@@ -26,6 +26,7 @@ from .pairs import ROWS, levels_of
 PRODUCTS = ("haproxy", "nginx")
 SEEDS_OF_TABLE = 100
 FOR_GOOD = 60  # seconds; longer than a drill
+SLACK_MIN = 0.05  # seconds
 REDISPATCH: Json = {"option redispatch": True}
 TO_WHOM: list[Json] = [{}, REDISPATCH]  # a retry goes to the same server, or to another one
 # A level has variants, of which the dice choose one.
@@ -115,6 +116,14 @@ def draw_limit(dice: random.Random, product: str, level: str, in_progress: float
     return {"maxconn" if product == "haproxy" else "max_conns": limit, **queue}
 
 
+def with_slack(limit: int, rate: float, work: float, servers: int) -> int:
+    """nginx refuses what exceeds its limit. If some servers only just had room for all requests, a delay of a few
+    milliseconds on the machine would decide the count."""
+    while any(0 <= round(up * limit / rate - work, 6) < SLACK_MIN for up in range(1, servers + 1)):
+        limit += 1
+    return limit
+
+
 def draw_fault(dice: random.Random, level: str, server: int, at: float) -> Json:
     """The times keep a distance from the sums of the timeouts, where a millisecond would decide about all requests."""
     lasting = dice.choice([5, 10, FOR_GOOD])
@@ -147,6 +156,8 @@ def draw(seed: int) -> Description:
     weights, backups = draw_group(dice, levels["group"], allows_backup)
     rate, work, primaries = dice.randint(20, 40), dice.choice([0.02, 0.1, 0.2]), len(weights) - backups
     limit = draw_limit(dice, product, levels["limit"], rate * work * max(weights) / sum(weights[:primaries]))
+    if "max_conns" in limit:
+        limit["max_conns"] = with_slack(limit["max_conns"], rate, work, len(weights))
     retry = dice.choice(RETRY_RULES[product][levels["retry"]])
     are_hidden = levels["retry"] != "few" if product == "nginx" else "option redispatch" in retry
     faults = draw_faults(dice, levels["fault"], primaries, are_hidden)
