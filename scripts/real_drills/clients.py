@@ -53,10 +53,13 @@ async def until_ready(attempt: Callable[[], Awaitable[object]]) -> None:
     raise DrillError("the servers did not become ready")
 
 
-async def http(port: int, method: str = "GET", path: str = "/", body: str = "", host: str = HOST) -> bytes:
-    reader, writer = await asyncio.open_connection(host, port)
+async def http(port: int, method: str = "GET", path: str = "/", body: str = "", host: str = HOST,
+               user: str | None = None) -> bytes:
+    """`user` is a loopback address to send from. A user speaks HTTP/1.1, so a proxy may keep its own connections."""
+    reader, writer = await asyncio.open_connection(host, port, local_addr=(user, 0) if user else None)
+    version = "HTTP/1.1\r\nConnection: close" if user else "HTTP/1.0"
     with contextlib.closing(writer):
-        writer.write(f"{method} {path} HTTP/1.0\r\nHost: drill\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+        writer.write(f"{method} {path} {version}\r\nHost: drill\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
         reply = await reader.read()
     if reply[9:12] != b"200":
         raise ErrorReply(reply[9:12].decode())
@@ -76,15 +79,21 @@ class Client:
     async def _ask(self, link: Link, command: str) -> list[str]:
         raise NotImplementedError
 
+    async def _connect(self) -> Link:
+        link = await asyncio.open_connection(HOST, self.port)
+        try:
+            await self._greet(link)
+        except BaseException:
+            link[1].close()
+            raise
+        return link
+
     async def __call__(self, command: str) -> list[str]:
         """Returns the values of the reply."""
         while self._idle and self._idle[-1][0].at_eof():
             self._idle.pop()[1].close()
-        is_new = not self._idle
-        link = await asyncio.open_connection(HOST, self.port) if is_new else self._idle.pop()
+        link = self._idle.pop() if self._idle else await self._connect()
         try:
-            if is_new:
-                await self._greet(link)
             values = await self._ask(link, command)
         except BaseException:
             link[1].close()

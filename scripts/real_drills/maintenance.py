@@ -8,46 +8,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import partial
 
-from .clients import FAILURES, ErrorReply, Link, Postgres, http, until_ready
-from .lab import HOST, DrillError, Lab
+from .clients import FAILURES, ErrorReply, http, until_ready
+from .lab import DrillError, Lab
 from .load import FAULT_AT, Counts, Load
+from .patroni_cluster import PatroniNode, PrimaryFinder, WritablePostgres
 from .stores import ask_etcd, etcd_key, etcd_leader, etcd_numbers, start_etcd
-
-
-class NoPrimary(ErrorReply):
-    """No statement was sent, so the next server may get it."""
-
-
-class WritablePostgres(Postgres):
-    """Connects only to a primary, as libpq does with target_session_attrs=read-write."""
-
-    async def _greet(self, link: Link) -> None:
-        try:
-            await super()._greet(link)
-            is_read_only = await self._ask(link, "show transaction_read_only") == ["on"]
-        except FAILURES as error:
-            raise NoPrimary(str(error)) from error
-        if is_read_only:
-            raise NoPrimary("the server is a standby")
-
-
-def start_patroni(lab: Lab, name: str, port: int, etcd: Iterable[int]) -> int:
-    """Returns the port of its REST API. PostgreSQL listens on `port`."""
-    api = lab.port()
-    lab.start("patroni", lab.write(f"{name}.yaml", json.dumps({
-        "scope": "rows", "name": name,
-        "restapi": {"listen": f"{HOST}:{api}", "connect_address": f"{HOST}:{api}"},
-        "etcd3": {"hosts": [f"{HOST}:{member}" for member in etcd]},
-        "watchdog": {"mode": "off"},
-        "bootstrap": {"dcs": {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}, "initdb": [{"auth": "trust"}]},
-        "postgresql": {
-            "listen": f"{HOST}:{port}", "connect_address": f"{HOST}:{port}",
-            "data_dir": str(lab.folder / name), "pgpass": str(lab.folder / f"{name}.pgpass"),
-            "authentication": {"superuser": {"username": "postgres"}, "replication": {"username": "replicator"}},
-            "basebackup": {"checkpoint": "fast"},
-            "parameters": {"unix_socket_directories": "", "shared_buffers": "16MB",
-                           "dynamic_shared_memory_type": "mmap"}}})))
-    return api
 
 
 @dataclass(frozen=True)
@@ -59,20 +24,12 @@ class PatroniSwitchover:
     async def __call__(self, lab: Lab) -> Counts:
         etcd = await start_etcd(lab)
         old, new = WritablePostgres(lab.port()), WritablePostgres(lab.port())
-        api = start_patroni(lab, "old", old.port, etcd)
+        api = PatroniNode(lab, "old", old.port, etcd).api
         await until_ready(partial(http, api, path="/primary"))
         await old("create table rows (id int)")
-        await until_ready(partial(http, start_patroni(lab, "new", new.port, etcd), path="/replica"))
+        await until_ready(partial(http, PatroniNode(lab, "new", new.port, etcd).api, path="/replica"))
         await old.until_reply_has("select 1 from pg_stat_replication where state = 'streaming'")
-        servers = [old, new]
-
-        async def ask(statement: str) -> list[str]:
-            for server in list(servers):
-                with contextlib.suppress(ConnectionRefusedError, NoPrimary):
-                    rows = await server(statement)
-                    servers.sort(key=lambda other: other is not server)  # a pool keeps a connection that works
-                    return rows
-            raise NoPrimary("no server takes writes")
+        ask = PrimaryFinder([old, new])
 
         async def switch_over() -> None:
             await asyncio.sleep(FAULT_AT)

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal
 
@@ -15,14 +16,15 @@ def start_redis(lab: Lab, port: int, *options: object) -> Server:
                      *options)
 
 
-async def start_sentinels(lab: Lab, primary: int, replicas: int = 1) -> tuple[list[Redis], list[Server]]:
+async def start_sentinels(lab: Lab, primary: int, replicas: int = 1, quorum: int = 2,
+                          settings: Mapping[str, object] | None = None) -> tuple[list[Redis], list[Server]]:
+    """`settings` are those that sentinel.conf has for each primary."""
+    chosen: dict[str, object] = {"down-after-milliseconds": 5000, **(settings or {})}
+    lines = [f"sentinel {name} rows {value}" for name, value in chosen.items()]
     sentinels = [Redis(lab.port()) for _ in range(3)]
-    servers = [lab.start("redis-server", lab.write(f"{sentinel.port}.conf", f"""
-        bind {HOST}
-        port {sentinel.port}
-        sentinel monitor rows {HOST} {primary} 2
-        sentinel down-after-milliseconds rows 5000
-        """), "--sentinel") for sentinel in sentinels]
+    servers = [lab.start("redis-server", lab.write(f"{sentinel.port}.conf", "\n".join([
+        f"bind {HOST}", f"port {sentinel.port}", f"sentinel monitor rows {HOST} {primary} {quorum}", *lines, ""
+    ])), "--sentinel") for sentinel in sentinels]
     for sentinel in sentinels:
         await sentinel.until_reply_has("info sentinel", f"slaves={replicas},sentinels=3")
     return sentinels, servers
@@ -41,10 +43,13 @@ class SentinelClient:
         return self.by_port[int((await self.sentinel("sentinel get-master-addr-by-name rows"))[1])]
 
     async def write(self, number: int) -> None:
+        await self.send(f"sadd rows {number}")
+
+    async def send(self, command: str) -> None:
         try:
             if self.has_failed:
                 self.primary = await self.find_primary()
-            await self.primary(f"sadd rows {number}")
+            await self.primary(command)
         except BaseException:
             self.has_failed = True
             raise
