@@ -57,15 +57,15 @@ std::string section(const CheckedScenario& scenario) {
     return text + escape_for_markdown(scenario.file) + " could not be run:\n" +
            code_block(scenario.error) + "\n";
   }
+  text += fmt::format("{}, {}, fingerprint {}\n\n",
+                      escape_for_markdown(scenario.file),
+                      measured_runs(result),
+                      escape_for_markdown(result.fingerprint));
   if (const std::optional<Verdict> verdict = verdict_of_lines(result)) {
     text += fmt::format("**{}** {}\n\n",
                         upper_case(to_string(*verdict)),
                         escape_for_markdown(findings_of(scenario, *verdict, {}).headline()));
   }
-  text += fmt::format("{}, {}, fingerprint {}\n\n",
-                      escape_for_markdown(scenario.file),
-                      measured_runs(result),
-                      escape_for_markdown(result.fingerprint));
   const std::string trouble = trouble_of(result);
   text += trouble.empty() ? "" : "**" + escape_for_markdown(trouble) + "**\n\n";
   const std::string skipped = skipped_text(result);

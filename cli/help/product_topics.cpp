@@ -47,10 +47,27 @@ std::string gap_text(const Gap& gap) {
                          : fmt::format("A run warns of it at: {}.", fmt::join(conditions, ", ")));
 }
 
+/// One row for the settings of each reason.
+std::string harmless_text(const Product& product) {
+  std::string text;
+  std::vector<std::string> names;
+  for (auto one = product.settings.begin(); one != product.settings.end(); ++one) {
+    if (!one->is_harmless) {
+      continue;
+    }
+    names.push_back(one->name);
+    if (one + 1 == product.settings.end() || one[1].why_harmless != one->why_harmless) {
+      text += name_row(
+          "-", fmt::format("{}: {}", fmt::join(names, ", "), one->why_harmless), kDetailColumn);
+      names.clear();
+    }
+  }
+  return text.empty() ? "" : "\nThese only get a warning:\n\n" + text;
+}
+
 std::string own_settings_text(const Product& product) {
   std::string text;
   std::vector<std::string> doubted;
-  std::vector<std::string> harmless;
   for (const OwnSetting& setting : product.settings) {
     std::vector<std::string> keys;
     for (const OwnSetting& row : product.settings) {
@@ -59,7 +76,9 @@ std::string own_settings_text(const Product& product) {
       }
     }
     if (keys.empty()) {
-      add_once(setting.is_harmless ? harmless : doubted, setting.name);
+      if (!setting.is_harmless) {
+        add_once(doubted, setting.name);
+      }
     } else if (&setting == find_in(product.settings, setting.name, &OwnSetting::name)) {
       const std::string values = setting.unit.empty() ? words_of(setting) : setting.unit;
       std::string row = fmt::format("{}{}: {}",
@@ -80,7 +99,8 @@ std::string own_settings_text(const Product& product) {
               ? ""
               : "\nIts own settings that you may write beside like, and their keys:\n\n" + text) +
          listed("These are ignored, and put a verdict in doubt", doubted) +
-         listed("These only get a warning", harmless);
+         listed("Generated drills with the real product have varied these", product.drilled) +
+         harmless_text(product);
 }
 
 std::string methods_text(const Product& product) {

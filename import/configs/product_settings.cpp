@@ -53,6 +53,20 @@ std::vector<ConfigSetting> in_force(const std::vector<ConfigSetting>& settings) 
   return kept;
 }
 
+/// A Redis with a limit on its memory and no policy refuses writes. The product evicts, as most
+/// caches are set to.
+void add_default_policy(const Product* product, std::vector<ConfigSetting>& written) {
+  const ConfigSetting* const limit = find_in(written, "maxmemory", &ConfigSetting::name);
+  if (limit != nullptr && limit->value != "0" && product->kind == "cache" &&
+      find_in(written, "maxmemory-policy", &ConfigSetting::name) == nullptr) {
+    ConfigSetting policy = *limit;
+    policy.name = "maxmemory-policy";
+    policy.value = "noeviction";
+    policy.origin = "the default of Redis";
+    written.push_back(std::move(policy));
+  }
+}
+
 }  // namespace
 
 SortedSettings sort_settings(const Product* product, const std::vector<ConfigSetting>& settings) {
@@ -88,6 +102,12 @@ SortedSettings sort_settings(const Product* product, const std::vector<ConfigSet
     } else if (first->value != one.value &&
                find_in(sorted.differing, one.name, &ConfigSetting::name) == nullptr) {
       sorted.differing.push_back({one.name, "", one.origin});
+    }
+  }
+  add_default_policy(product, sorted.written);
+  for (ConfigSetting& one : sorted.written) {
+    if (one.name == "balance" && one.value == "random") {
+      one.value = "random(2)";  // the default of HAProxy; in a scenario, random has one draw
     }
   }
   return sorted;

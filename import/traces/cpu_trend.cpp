@@ -1,3 +1,8 @@
+// The utilisation is fitted as a power of the load, and extended to the load at which the first
+// component is full. A table of CPU times cannot be right if the total CPU time falls by a third
+// although the load rises, or grows faster than the square of the load. The import then treats that
+// CPU time as unknown.
+
 #include "import/traces/cpu_trend.h"
 
 #include <algorithm>

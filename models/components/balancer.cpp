@@ -81,6 +81,25 @@ void declare_instance_limits(Declaration<Balancer::Options>& keys) {
       .acts_unless("balance", {"by_number"})
       .help("the last so many instances get requests only while all others are out; default: 0")
       .design();
+  keys.choice<Balancer::Spill>("spills_to",
+                               &Options::spills_to,
+                               {{"others", Balancer::Spill::kOthers},
+                                {"backups", Balancer::Spill::kBackups},
+                                {"none", Balancer::Spill::kNone}})
+      .otherwise("others")
+      .help(
+          "others: a request whose instance is full goes to another one; backups: also to a "
+          "backup, if the others are full or have failed it; none: with a hash, it waits for its "
+          "instance, and after a draw on a ring for the next one that ends a request")
+      .design();
+  keys.count("processes", &Options::processes)
+      .at_least(1)
+      .at_most(1024)
+      .acts_unless("check")
+      .help(
+          "processes of each replica that share no state: each has its own ejections and its own "
+          "max_requests; default: 1")
+      .design();
   keys.duration("idle_timeout", &Options::idle_timeout)
       .role(KeyRole::kPeriod)
       .help(

@@ -23,6 +23,9 @@ class Balancer final : public WithClients<> {
   static constexpr std::string_view kSynonyms =
       "elb nlb lb proxy gateway ingress load_balancer loadbalancer load-balancer";
 
+  /// Where a request goes whose instance is full.
+  enum class Spill : std::uint8_t { kOthers, kBackups, kNone };
+
   struct Options {
     std::vector<CallReference> to;
     FleetKeys fleet;
@@ -43,8 +46,16 @@ class Balancer final : public WithClients<> {
     std::optional<std::int64_t> max_requests;
     std::optional<Duration> queue_timeout;
     std::optional<std::int64_t> backups;
+    Spill spills_to = Spill::kOthers;
+    std::optional<std::int64_t> processes;
     std::optional<Duration> idle_timeout;
     std::optional<Duration> quiet_timeout;
+
+    /// True if a hash or a draw on a ring also names a full instance, and the request then waits.
+    [[nodiscard]] bool chooses_full() const {
+      return max_requests && spills_to == Spill::kNone &&
+             (fleet.has_affinity() || fleet.traits().has_fixed_shares);
+    }
 
     /// All instances get requests while a smaller share of them is healthy.
     [[nodiscard]] double panic_share() const {

@@ -6,6 +6,7 @@
 
 #include "models/common/client/handshake_end.h"
 #include "models/common/client/idle_end.h"
+#include "models/components/balancer_rules.h"
 #include "sim/net/model_path.h"
 #include "sim/stats/decision_holdups.h"
 
@@ -15,6 +16,9 @@ namespace {
 
 /// The retries of a balancer that has only `next_server`.
 constexpr std::int64_t kNextServersMax = 15;
+
+/// The requests in a row that one process accepts, before the next one has its turn.
+constexpr std::uint64_t kAcceptedInARow = 16;
 
 /// Counts a retry until it ends, also by a crash.
 class RetryInProgress {
@@ -42,69 +46,6 @@ Reply as_gateway(Reply reply) {
     reply.status = Status::kUnavailable;
   }
   return reply;
-}
-
-/// The keys of the balancer override the section `client` of the component behind it.
-ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& section) {
-  ClientKeys keys{.learns_after = options.learns_after,
-                  .balance = options.fleet.balance.value_or("round_robin"),
-                  .next_server = options.next_server,
-                  .connect_timeout = options.connect_timeout
-                                         ? std::optional(options.connect_timeout->time)
-                                         : std::nullopt,
-                  .keep_alive = options.keep_alive,
-                  .eject_for = options.fleet.eject_for,
-                  .counts_connecting = options.counts_connecting};
-  if (section.connect_timeout && options.connect_timeout &&
-      options.connect_timeout->node.mark().origin() == Origin::kProduct) {
-    keys.connect_timeout.reset();  // the scenario wins over the product
-  }
-  if (keys.connect_timeout == options.timeout) {
-    keys.connect_timeout = options.timeout - 1ns;  // on a tie, the request counts as not sent
-  }
-  if (options.check) {
-    keys.check = options.check->rules();
-  }
-  if (options.eject) {
-    keys.timeouts = 0;
-    keys.probe = ClientKeys::Probing::kWithRequests;
-  }
-  return keys.over({.next_server = section.next_server,
-                    .connect_timeout = section.connect_timeout,
-                    .keep_alive = section.keep_alive,
-                    .timeouts = section.timeouts,
-                    .silent_for = section.silent_for,
-                    .probe = section.probe,
-                    .check = section.check});
-}
-
-ServerHealth::Rules health_rules(const Balancer::Options& options,
-                                 const ClientKeys& keys,
-                                 const Host& host) {
-  ServerHealth::Rules rules{.eject_for = options.fleet.eject_for,
-                            .timeouts = keys.timeouts_to_eject(),
-                            .silent_for = keys.silent_for.value_or(0s),
-                            .waits_for_probe = keys.probes_in_background(),
-                            .keys = options.eject.value_or(EjectKeys{})};
-  if (const std::optional<Duration> every = rules.keys.every) {
-    RandomStream random(host.region().seed(), host.name(), "ejections");
-    rules.phase = Duration{
-        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(every->count())))};
-  }
-  return rules;
-}
-
-/// True if no request fails at an instance that stays dead.
-bool evades(const Balancer::Options& options, ClientKeys keys, bool is_silent) {
-  if (const std::optional<BalancerRetryKeys>& retry = options.retry) {
-    keys.next_server = retry->retries > 0 && retry->to == BalancerRetryKeys::To::kUntried &&
-                       std::ranges::count(retry->after, Status::kRefused) > 0;
-  }
-  if (options.cancels) {
-    keys.timeouts = 0;  // an attempt may end before its timeout
-  }
-  const bool may_fail_open = options.panic_share() > 0.01;
-  return !may_fail_open && keys.evades(is_silent);
 }
 
 }  // namespace
@@ -192,24 +133,37 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
       options_.queue_timeout.value_or(keys.connect_timeout.value_or(options_.timeout));
   const ServerHealth::Rules rules = health_rules(options_, keys, host());
   const std::optional<HealthCheckKeys>& check = options_.check;
-  uplink_ = std::make_unique<Uplink>(
-      Client::Setup{.callee = *behind_,
-                    .host = host(),
-                    .keys = std::make_shared<const ClientKeys>(std::move(keys)),
-                    .check_call = check ? check->operation(directory) : std::nullopt,
-                    .health = rules},
-      FleetClient::Balancing{
-          .weights = options_.fleet.weights,
-          .random = choices_,
-          .fail_open_below = options_.panic_share(),
-          .load_max = static_cast<std::uint32_t>(options_.max_requests.value_or(0)),
-          .backups = static_cast<std::size_t>(options_.backups.value_or(0))});
-  uplink_->start();
+  const auto shared = std::make_shared<const ClientKeys>(std::move(keys));
+  const std::int64_t each = options_.chooses_full() ? 0 : options_.max_requests.value_or(0);
+  const std::int64_t processes = check ? 1 : options_.processes.value_or(1);
+  while (std::ssize(uplinks_) < processes) {
+    uplinks_.push_back(std::make_unique<Uplink>(
+        Client::Setup{.callee = *behind_,
+                      .host = host(),
+                      .keys = shared,
+                      .check_call = check ? check->operation(directory) : std::nullopt,
+                      .health = rules},
+        FleetClient::Balancing{.weights = options_.fleet.weights,
+                               .random = choices_,
+                               .fail_open_below = options_.panic_share(),
+                               .load_max = static_cast<std::uint32_t>(each),
+                               .backups = static_cast<std::size_t>(options_.backups.value_or(0)),
+                               .spills_to_backups = options_.spills_to == Spill::kBackups}));
+    uplinks_.back()->start();
+  }
   if (options_.fleet.balance == "random") {
     note_path(host(), "chose_at_random");
   }
   if (options_.max_requests) {
-    queue_ = std::make_shared<BalancerQueue>(host(), *uplink_, *options_.max_requests, patience);
+    queue_ = std::make_shared<BalancerQueue>(
+        host(),
+        *uplinks_.front(),
+        BalancerQueue::Rules{.each = *options_.max_requests,
+                             .processes = processes,
+                             .timeout = patience,
+                             .chooses_full = options_.chooses_full(),
+                             .has_own_queues = options_.fleet.has_affinity(),
+                             .leaves_ejected = retry_.to != BalancerRetryKeys::To::kSame});
     host().resources().push_back(queue_);
   }
 }
@@ -236,22 +190,23 @@ Task<Reply> Balancer::Machine::forward(const Request& request, Packet& packet) {
     co_return Reply::failed(Status::kOverloaded);
   }
   CountedCall counted(host(), *behind_, request.operation, request);
-  if (!uplink_) {
+  if (uplinks_.empty()) {
     ++requests_;
     Call call(host(), *behind_, request, end_of_attempt(packet), std::move(counted));
     time_silence(call, options_);
     co_return as_gateway(co_await call);
   }
+  Uplink& uplink = next_process();
   if (lasting_ != nullptr) [[unlikely]] {
-    uplink_->count(*lasting_, options_.fleet.replicas);
+    uplink.count(*lasting_, options_.fleet.replicas * std::ssize(uplinks_));
   }
   Lease place;
-  Endpoint* chosen = queue_ ? nullptr : uplink_->route(request, host(), nullptr);
+  Endpoint* chosen = queue_ ? nullptr : uplink.route(request, host(), nullptr);
   if (queue_) [[unlikely]] {
-    chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
+    chosen = co_await queue_->next_instance(request, {&uplink}, cancelled_at(packet), place);
   }
   if (chosen == nullptr) {
-    co_return counted.end(turn_away(request));
+    co_return counted.end(turn_away(uplink, request));
   }
   ++requests_;
   const Time began = now();
@@ -261,55 +216,129 @@ Task<Reply> Balancer::Machine::forward(const Request& request, Packet& packet) {
     const Time sent = now();
     Reply reply;
     if (server_idle_) [[unlikely]] {
-      reply = co_await send_on_idle_connection(request, *chosen, end_of_attempt(packet));
+      reply = co_await send_on_idle_connection(uplink, request, *chosen, end_of_attempt(packet));
     } else {
-      Call call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
+      Call call(host(), uplink, *chosen, request, end_of_attempt(packet));
       time_silence(call, options_);
       reply = co_await call;
     }
     if (retry_.within && now() - began > *retry_.within) [[unlikely]] {
       note_path(host(), "outlasted_within");
     }
-    const std::optional<Status> status = learn(request, packet, *chosen, reply, now() - sent);
+    const bool counts =
+        reply.http_status == 0 || counts_error(request, reply, tried.size() + 1, now() - began);
+    const std::optional<Status> status =
+        learn(uplink, request, packet, *chosen, reply, now() - sent, counts);
     if (!status || is_answer(*status)) {
       co_return as_gateway(counted.end(reply));
     }
     retry.reset();
     tried.push_back(chosen);
-    const bool goes_on = may_retry(request, *status, tried.size(), now() - began);
-    chosen = goes_on ? choose_for_retry(request, tried) : nullptr;
-    if (goes_on && chosen == nullptr && queue_) {
-      chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
-    }
-    if (chosen == nullptr) {
+    if (!may_retry(request, *status, tried.size(), now() - began) || !retries_status(reply)) {
       co_return as_gateway(counted.end(reply));
     }
-    ++retries_;
     retry.emplace(retrying_);
-    note_retry();
-    if (chosen == tried.back() && *status == Status::kRefused && waits_before_same()) {
-      const Time refused = now();
-      co_await host().sleep(retry_.wait);
-      host().note(request.trace, TimeCause::kRetry, refused);
+    chosen = co_await prepare_retry(
+        uplink, request, {tried, *status == Status::kRefused, cancelled_at(packet)}, place);
+    if (chosen == nullptr) {
+      co_return as_gateway(counted.end(reply));
     }
   }
 }
 
+Balancer::Machine::Uplink& Balancer::Machine::next_process() {
+  return uplinks_.size() == 1 ? *uplinks_.front()
+                              : *uplinks_[accepted_++ / kAcceptedInARow % uplinks_.size()];
+}
+
+/// The instance for the next attempt, after the pause before it. Null if none is left.
+Task<Endpoint*> Balancer::Machine::prepare_retry(Uplink& uplink,
+                                                 const Request& request,
+                                                 Attempts failed,
+                                                 Lease& place) {
+  using To = BalancerRetryKeys::To;
+  Endpoint& last = *failed.tried.back();
+  const bool stays =
+      retry_.stays && std::ssize(failed.tried) < retry_.retries && !uplink.avoids(last);
+  const To to = stays ? To::kSame : retry_.to;
+  const bool waits_first = failed.was_refused && retry_.stays && to != To::kSame;
+  if (waits_first) {
+    co_await pause_before_retry(request);
+  }
+  const BalancerQueue::Wish wish{
+      .instances = &uplink,
+      .excluded = to == To::kUntried ? failed.tried : failed.tried.first(0),
+      .avoided = to == To::kOther ? &last : nullptr};
+  Endpoint* chosen = to == To::kSame           ? uplink.choose_again(last)
+                     : options_.chooses_full() ? nullptr
+                     : to == To::kUntried      ? uplink.choose_untried(request, failed.tried)
+                                               : uplink.route(request, host(), wish.avoided);
+  if (chosen == nullptr && queue_ && (to != To::kUntried || uplink.has_untried(failed.tried))) {
+    chosen = co_await queue_->next_instance(request, wish, failed.until, place);
+  }
+  if (chosen != nullptr) {
+    ++retries_;
+    note_path(host(), "retried");
+    if (to == To::kSame && !failed.was_refused) {
+      note_path(host(), "retried_in_place");
+    }
+  }
+  // A retry that is meant for another instance does not wait, even if it returns to the same one
+  // because only that has room. So a dead instance, whose slots are free again at once, uses up the
+  // retries of all requests that the others cannot take.
+  if (chosen == &last && failed.was_refused && !waits_first &&
+      (to != To::kOther || uplink.available() <= 1)) {
+    co_await pause_before_retry(request);
+  }
+  co_return chosen;
+}
+
+Task<void> Balancer::Machine::pause_before_retry(const Request& request) {
+  const Time refused = now();
+  co_await host().sleep(retry_.wait);
+  host().note(request.trace, TimeCause::kRetry, refused);
+}
+
+/// Applies `eject.statuses` to an answer that names its status.
+bool Balancer::Machine::counts_error(const Request& request,
+                                     const Reply& reply,
+                                     std::size_t attempts,
+                                     Duration age) const {
+  note_path(host(), "met_error");
+  const HttpStatuses statuses = options_.eject ? options_.eject->statuses : HttpStatuses();
+  return counts_status(statuses, reply) &&
+         (statuses.empty() || (attempts < behind_->instances_in_use() &&
+                               may_retry(request, reply.status, attempts, age)));
+}
+
+/// Applies `retry.statuses`. A failure without a status may well be a 500 in reality.
+bool Balancer::Machine::retries_status(const Reply& reply) const {
+  const Reply usual{.status = Status::kUnavailable, .http_status = 500};
+  if (reply.status == Status::kUnavailable && reply.http_status == 0 &&
+      !counts_status(retry_.statuses, usual)) {
+    note_path(host(), "retried_unknown_status");
+  }
+  return counts_status(retry_.statuses, reply);
+}
+
 /// Reports an attempt to the client. Returns its result in the terms of `retry` and `eject`, or
-/// nothing if the caller has left or the time of the request was over.
-std::optional<Status> Balancer::Machine::learn(const Request& request,
+/// nothing if the caller has left or the time of the request was over. Unless it `counts`, the
+/// client takes a failure for a success.
+std::optional<Status> Balancer::Machine::learn(Uplink& uplink,
+                                               const Request& request,
                                                const Packet& packet,
                                                Endpoint& chosen,
                                                const Reply& reply,
-                                               Duration waited) {
+                                               Duration waited,
+                                               bool counts) {
   if (queue_) [[unlikely]] {
-    queue_->on_room();
+    queue_->on_room(chosen);
   }
   const bool has_timed_out = reply.status == Status::kTimeout && waited >= options_.timeout;
   if (packet.is_abandoned() || now() >= cancelled_at(packet) ||
       (reply.status == Status::kTimeout && now() >= request.deadline)) {
     if (!options_.eject && (has_timed_out || is_answer(reply.status))) {  // for client.timeouts
-      uplink_->on_news(chosen, Reply::failed(reply.status), waited);
+      uplink.on_news(chosen, Reply::failed(reply.status), waited);
     }
     return std::nullopt;
   }
@@ -317,12 +346,13 @@ std::optional<Status> Balancer::Machine::learn(const Request& request,
   const bool is_error =
       reply.status == Status::kRejected || (reply.status == Status::kTimeout && !has_timed_out);
   const Status status = is_error ? Status::kUnavailable : reply.status;
-  uplink_->on_news(chosen, Reply::failed(status), waited);
+  uplink.on_news(chosen, counts ? Reply::failed(status) : Reply{}, waited);
   return status;
 }
 
 /// It takes the connection that it has used last, so the others are idle for longer.
-Task<Reply> Balancer::Machine::send_on_idle_connection(const Request& request,
+Task<Reply> Balancer::Machine::send_on_idle_connection(Uplink& uplink,
+                                                       const Request& request,
                                                        Endpoint& chosen,
                                                        Time end) {
   std::vector<Time>& idle = idle_[chosen.index()];
@@ -334,12 +364,12 @@ Task<Reply> Balancer::Machine::send_on_idle_connection(const Request& request,
   idle.resize(other == IdleEnd::kOpen ? idle.size() - 1 : 0);
   if (other == IdleEnd::kClosing) {
     const Duration trip = round_trip_between(host(), chosen.host());
-    uplink_->on_outcome(host(), chosen, Reply::failed(Status::kReset), trip);
+    uplink.on_outcome(host(), chosen, Reply::failed(Status::kReset), trip);
     co_await host().sleep(trip);
     host().mark(request.trace, kByIdleEnd);
     co_return host().failure_of(*behind_, Status::kReset, request.trace);
   }
-  Call call(host(), *uplink_, chosen, request, end);
+  Call call(host(), uplink, chosen, request, end);
   time_silence(call, options_);
   const Reply reply = co_await call;
   if (is_answer(reply.status)) {
@@ -361,42 +391,12 @@ bool Balancer::Machine::may_retry(const Request& request,
 }
 
 /// For a request that has got no instance.
-Reply Balancer::Machine::turn_away(const Request& request) const {
-  if (queue_ && uplink_->available() > 0) {
+Reply Balancer::Machine::turn_away(const Uplink& uplink, const Request& request) const {
+  if (queue_ && uplink.available() > 0) {
     return Reply::failed(Status::kOverloaded);
   }
   host().mark(request.trace, kByEjection);
   return host().failure_of(*behind_, Status::kUnavailable, request.trace);
-}
-
-void Balancer::Machine::note_retry() const {
-  note_path(host(), "retried");
-  if (options_.fleet.has_affinity() && retry_.to == BalancerRetryKeys::To::kOther) {
-    note_path(host(), "retried_by_hash");
-  }
-}
-
-/// A retry that is meant for another instance does not wait, even if it returns to the same one
-/// because only that has room. So a dead instance, whose slots are free again at once, uses up the
-/// retries of all requests that the others cannot take.
-bool Balancer::Machine::waits_before_same() const {
-  return retry_.to != BalancerRetryKeys::To::kOther || uplink_->available() <= 1;
-}
-
-/// Null if no instance is left. `tried` has those of its attempts.
-Endpoint* Balancer::Machine::choose_for_retry(const Request& request,
-                                              const std::vector<Endpoint*>& tried) {
-  switch (retry_.to) {
-    case BalancerRetryKeys::To::kUntried:
-      return uplink_->choose_untried(request, tried);
-    case BalancerRetryKeys::To::kOther:
-      return uplink_->route(request, host(), tried.back());
-    case BalancerRetryKeys::To::kAny:
-      return uplink_->route(request, host(), nullptr);
-    case BalancerRetryKeys::To::kSame:
-      return uplink_->choose_again(*tried.back());
-  }
-  return nullptr;
 }
 
 }  // namespace napkin::components

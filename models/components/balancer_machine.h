@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "models/common/client/fleet_client.h"
@@ -48,6 +49,13 @@ class Balancer::Machine final : public Endpoint {
  private:
   class Uplink;
 
+  /// The failed attempts of a request.
+  struct Attempts {
+    std::span<Endpoint* const> tried;
+    bool was_refused = false;  ///< the last one
+    Time until = kTimeMax;     ///< the request is cancelled then
+  };
+
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
   [[nodiscard]] Time cancelled_at(const Packet& packet) const {
@@ -58,27 +66,39 @@ class Balancer::Machine final : public Endpoint {
   Task<Reply> forward_handshake(Request request, Packet& packet);
   [[nodiscard]] Time end_of_attempt(const Packet& packet) const;
   void connect_uplink(const Directory& directory);
-  [[nodiscard]] std::optional<Status> learn(const Request& request,
+  [[nodiscard]] std::optional<Status> learn(Uplink& uplink,
+                                            const Request& request,
                                             const Packet& packet,
                                             Endpoint& chosen,
                                             const Reply& reply,
-                                            Duration waited);
+                                            Duration waited,
+                                            bool counts);
+  [[nodiscard]] bool counts_error(const Request& request,
+                                  const Reply& reply,
+                                  std::size_t attempts,
+                                  Duration age) const;
   [[nodiscard]] bool may_retry(const Request& request,
                                Status status,
                                std::size_t attempts,
                                Duration age) const;
-  [[nodiscard]] Reply turn_away(const Request& request) const;
-  void note_retry() const;
-  [[nodiscard]] bool waits_before_same() const;
-  [[nodiscard]] Endpoint* choose_for_retry(const Request& request,
-                                           const std::vector<Endpoint*>& tried);
-  [[nodiscard]] Task<Reply> send_on_idle_connection(const Request& request,
+  [[nodiscard]] Reply turn_away(const Uplink& uplink, const Request& request) const;
+  [[nodiscard]] bool retries_status(const Reply& reply) const;
+  [[nodiscard]] Uplink& next_process();
+  [[nodiscard]] Task<Endpoint*> prepare_retry(Uplink& uplink,
+                                              const Request& request,
+                                              Attempts failed,
+                                              Lease& place);
+  [[nodiscard]] Task<void> pause_before_retry(const Request& request);
+  [[nodiscard]] Task<Reply> send_on_idle_connection(Uplink& uplink,
+                                                    const Request& request,
                                                     Endpoint& chosen,
                                                     Time end);
 
   const Options& options_;
   Component* behind_ = nullptr;
-  std::unique_ptr<Uplink> uplink_;        // null if the key of a request decides on the instance
+  // One for each process. Empty if the key of a request decides on the instance.
+  std::vector<std::unique_ptr<Uplink>> uplinks_;
+  std::uint64_t accepted_ = 0;
   std::shared_ptr<BalancerQueue> queue_;  // null without max_requests
   LastingConnections* lasting_ = nullptr;
   std::optional<Duration> server_idle_;  // only if it keeps connections open

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "models/common/client/server_health.h"
-
 namespace napkin::components {
 
 bool BalancerRetryKeys::allows_retry(const Failure& failure) const {
@@ -20,6 +18,12 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
       .otherwise("[refused]")
       .help("failures that cause a retry; time_out is the balancer's own timeout")
       .setting();
+  keys.list_of("statuses", &Keys::statuses, status_value())
+      .help(
+          "the HTTP statuses of the verb fail that count as unavailable; a failure without a "
+          "status "
+          "always does; default: all from 500 on")
+      .design();
   keys.count("retries", &Keys::retries)
       .at_most(10000)
       .otherwise("3")
@@ -41,6 +45,14 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
           "the instance for a retry; untried: one that this request has not failed at; other: not "
           "the last one, unless no other has room; any: a new choice")
       .setting();
+  keys.boolean("stays", &Keys::stays)
+      .otherwise("false")
+      .acts_unless("to", {"same"})
+      .help(
+          "true: only the last retry chooses again, or one whose instance is out; each retry after "
+          "a refused connection waits")
+      .setting()
+      .to("false", "fault failures", "the other instances get more requests");
   keys.duration("wait", &Keys::wait)
       .otherwise("0s")
       .help(

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "models/common/client/server_health.h"
 #include "sim/component/call_reference.h"
 #include "sim/net/request.h"
 #include "sim/schema/declaration.h"
@@ -16,8 +17,10 @@ struct BalancerRetryKeys {
   enum class To : std::uint8_t { kUntried, kOther, kAny, kSame };
 
   std::vector<Status> after{};
+  HttpStatuses statuses{};
   std::int64_t retries = 0;
   To to = To::kUntried;
+  bool stays = false;  ///< `to` applies only to the last retry, or after an ejection
   Duration wait{0};
   std::optional<Duration> within{};
   std::vector<std::string> not_idempotent{};  ///< operations, as "order" or as "web.order"

@@ -6,6 +6,14 @@
 
 namespace napkin::components {
 
+namespace {
+
+Task<Reply> answer_with_error(Host& host) {
+  co_return host.answer_with_error();
+}
+
+}  // namespace
+
 Service::Replica::Replica(Service& service, Host& host)
     : TiedServer(host, host.name()), service_(service) {
   const LifeKeys& life = service.options_.life;
@@ -30,6 +38,9 @@ void Service::Replica::connect(const Directory& directory, std::uint64_t number)
 }
 
 Task<Reply> Service::Replica::handle(const Request& request, Packet& packet) {
+  if (host().error_status != 0) [[unlikely]] {
+    return answer_with_error(host());
+  }
   if (has_only_steps_) [[likely]] {
     return steps_.run(request, packet);
   }

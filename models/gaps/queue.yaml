@@ -3,7 +3,9 @@ gaps:
   - what: Without a size in `planning.data`, a partition moves only with the messages that a consumer still needs.
     kinds: [queue]
     when: [scaled and unsized and without like]
-    worsens: [replica_lag]
+    worsens: [outage, replica_lag]
+    by: 1min
+    one_server: true
     effect: a real partition moves with its whole retained log, which takes longer
   - what: >-
       A publisher has no limit on its requests in flight, whereas a real one queues its messages behind a slow broker.

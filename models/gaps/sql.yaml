@@ -8,10 +8,13 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: real updates of the hottest row would queue for its lock
-  - what: Without `rows`, `tables` or `planning.data`, a server that has lost its disk copies only the writes of the run.
+  - what: >-
+      Without `rows`, `tables` or `planning.data`, a server that has lost its disk copies only the writes of the run.
     kinds: [sql]
     when: [lost_disk and came_back and unsized and without rows and without tables]
-    worsens: [restore_time, lag]
+    worsens: [outage, restore_time, lag]
+    by: 1min
+    one_server: true
     effect: a real server that lost its disk must copy all the data, which takes longer
   - what: >-
       Reads still find the rows of the start, although a primary has started without its data. `lost` counts these rows.

@@ -62,7 +62,13 @@ settings:
   - {name: DisableKeepAlives, key: client.retry.retries, means: {"true": "0", "false": keep}, example: true}
   - {name: ForceAttemptHTTP2, means: {"false": keep}, example: true}
 not_modelled: [TLSHandshakeTimeout, Dialer.KeepAlive]
-harmless: [MaxIdleConns, MaxIdleConnsPerHost, ExpectContinueTimeout]
+harmless:
+  - names: [MaxIdleConns, MaxIdleConnsPerHost]
+    why: >-
+      Fewer idle connections mean more handshakes, but no call waits for one. A run above 1,000 requests a second has a
+      doubt about them.
+  - names: [ExpectContinueTimeout]
+    why: It applies only to a request with the header Expect, which a scenario cannot send.
 gaps:
   - what: >-
       Each request is repeated after a reset, whereas Go repeats only idempotent ones. For a POST, write retry:

@@ -61,7 +61,11 @@ settings:
 not_modelled: [hedgingPolicy, retryThrottling, grpc.keepalive_time_ms, grpc.keepalive_timeout_ms,
                grpc.initial_reconnect_backoff_ms, grpc.max_reconnect_backoff_ms, grpc.max_concurrent_streams,
                grpc.dns_min_time_between_resolutions_ms]
-harmless: [grpc.keepalive_permit_without_calls, grpc.client_idle_timeout_ms]
+harmless:
+  - names: [grpc.keepalive_permit_without_calls]
+    why: It does nothing without grpc.keepalive_time_ms, which puts a verdict in doubt.
+  - names: [grpc.client_idle_timeout_ms]
+    why: It closes only a channel without calls, which costs the next call a handshake.
 gaps:
   - what: >-
       Callers return to a server within a second, whereas gRPC waits 1.6 times as long after each failed connection, up

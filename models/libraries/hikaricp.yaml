@@ -89,7 +89,15 @@ settings:
   - {name: validationTimeout, means: {"5000": keep}, example: 1000}
   - {name: transactionIsolation, means: {TRANSACTION_READ_COMMITTED: keep}, example: TRANSACTION_SERIALIZABLE}
 not_modelled: [connectionInitSql, connectTimeout]
-harmless: [connectionTestQuery, initializationFailTimeout, leakDetectionThreshold, autoCommit, poolName, registerMbeans]
+harmless:
+  - names: [connectionTestQuery]
+    why: It only replaces the test of a connection by the driver. A run with a silent server warns of these tests.
+  - names: [initializationFailTimeout]
+    why: It acts only while the application starts, and the run begins with a pool that works.
+  - names: [autoCommit]
+    why: A separate commit is part of the time of a call, which is an input.
+  - names: [leakDetectionThreshold, poolName, registerMbeans]
+    why: They affect only logs and monitoring.
 gaps:
   - what: >-
       Each call has its own attempts to connect, whereas HikariCP has one back-off for the whole pool. Its new calls may

@@ -116,7 +116,14 @@ settings:
   - {name: retryDelayOnClusterDown, means: {"100": keep}, example: 1000}
 not_modelled: [retryStrategy, reconnectOnError, sentinelRetryStrategy, clusterRetryStrategy, retryDelayOnMoved,
                slotsRefreshInterval, slotsRefreshTimeout]
-harmless: [lazyConnect, retryDelayOnTryAgain]
+harmless:
+  - names: [lazyConnect]
+    why: It only moves the first handshake to the first command.
+  - names: [retryDelayOnTryAgain]
+    why: >-
+      It is the pause after TRYAGAIN, which only a command with several keys gets while their slot moves. A simulated
+      call has one key.
+    source: ioredis, ClusterOptions; Redis source, cluster.c
 gaps:
   - what: >-
       Each command has its own retries, whereas ioredis outside a cluster counts them for the connection. All its

@@ -74,7 +74,9 @@ settings:
   - {name: enablePeriodicRefresh, means: {"false": keep}, example: true}
 not_modelled: [reconnectDelay, connectTimeout, keepAlive, tcpUserTimeout, requestQueueSize, maxRedirects, refreshPeriod,
                enableAllAdaptiveRefreshTriggers, adaptiveRefreshTriggersTimeout]
-harmless: [pingBeforeActivateConnection]
+harmless:
+  - names: [pingBeforeActivateConnection]
+    why: It adds one round trip to a new connection, which all commands then share.
 gaps:
   - what: >-
       Each command has its own retries, whereas Lettuce has one back-off for the connection. Its new commands may

@@ -56,7 +56,13 @@ settings:
   - {name: idle_in_transaction_session_timeout, means: {"0": keep, "false": keep}, example: 1000}
   - {name: keepAlive, means: {"false": keep}, example: true}
   - {name: maxUses, means: {"0": keep, Infinity: keep}, example: 1}
-harmless: [keepAliveInitialDelayMillis, allowExitOnIdle, ssl]
+harmless:
+  - names: [keepAliveInitialDelayMillis]
+    why: It does nothing without keepAlive, which puts a verdict in doubt.
+  - names: [allowExitOnIdle]
+    why: It only lets a process without work exit.
+  - names: [ssl]
+    why: It lengthens the handshake of a connection, which the pool then reuses.
 gaps:
   - what: >-
       Callers find a new primary by trying the servers, whereas node-postgres knows one address, so DNS or a proxy must

@@ -108,14 +108,18 @@ class ScriptedBalancer final : public algorithms::Balancer {
 }  // namespace
 
 Value<PolicyChoice> balance_value() {
-  return policy_value(
-      {.names = algorithms::balancer_names(),
-       .is_known = [](std::string_view name) { return algorithms::balancer_traits(name).is_fair; },
-       .meanings = {{"by_number", "by_number"},
-                    {"least_request", "power_of_two_choices"},
-                    {"smooth_weighted_round_robin", ""},
-                    {"weighted", "smooth_weighted_round_robin"}}},
-      &kBalancerInterface);
+  return policy_value({.names = algorithms::balancer_names(),
+                       .is_known =
+                           [](std::string_view name) {
+                             const algorithms::BalancerTraits traits =
+                                 algorithms::balancer_traits(name);
+                             return traits.is_fair || traits.has_fixed_shares;
+                           },
+                       .meanings = {{"by_number", "by_number"},
+                                    {"least_request", "power_of_two_choices"},
+                                    {"smooth_weighted_round_robin", ""},
+                                    {"weighted", "smooth_weighted_round_robin"}}},
+                      &kBalancerInterface);
 }
 
 algorithms::BalancerTraits traits_of_balancer(const PolicyChoice& choice) {

@@ -75,6 +75,8 @@ values:
     basis: assumed
     note: The idle timeout limits the time without data, and not the whole transfer.
 keeps:
+  - keys: [spills_to, processes]
+    why: It has no limit for one server, and one view of its servers.
   - keys: [quiet_timeout]
     why: The idle timeout closes each connection without data.
   - keys: [max_requests, queue_timeout, backups]
@@ -123,4 +125,6 @@ settings:
   - {name: load_balancing.cross_zone.enabled, means: {"true": keep, use_load_balancer_configuration: keep},
      example: false}
   - {name: deregistration_delay.timeout_seconds, means: {"300": keep}, example: 5}
-harmless: [client_keep_alive.seconds]
+harmless:
+  - names: [client_keep_alive.seconds]
+    why: An old connection is closed after a complete reply, so the caller only has to connect again.

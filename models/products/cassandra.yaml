@@ -155,7 +155,9 @@ gaps:
     effect: the real Cassandra flushes its commit log later, so a power cut can lose confirmed writes
   - what: Streaming goes on after a node fails, whereas in Cassandra a failed stream ends the operation.
     when: [ring_changed and peer_refused, ring_changed and peer_unreachable, ring_changed and peer_hung]
-    worsens: [moved, restore_time]
+    worsens: [outage, moved, restore_time]
+    by: 10min
+    one_server: true
     effect: the real Cassandra stops streaming when a node fails, until an operator starts it again
   - what: Hints are kept for longer than the three hours of max_hint_window.
     when: [old_hints]
@@ -193,5 +195,7 @@ settings:
   - {name: max_hint_window, means: {"3h": keep}, example: 1h}
   - {name: phi_convict_threshold, means: {"8": keep}, example: 12}
   - {name: commitlog_sync, means: {periodic: keep}, example: batch}
+  # Hints expire after this time, so a short one loses them (Hint.java).
+  - {name: gc_grace_seconds, example: 0,
+     means: {"864000": keep, "432000": keep, "259200": keep, "86400": keep, "10800": keep}}
 not_modelled: [concurrent_reads, concurrent_writes, compaction_throughput]
-harmless: [gc_grace_seconds]

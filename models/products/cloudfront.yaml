@@ -33,7 +33,7 @@ gaps:
       An edge asks a silent origin once, whereas CloudFront tries three times, so a hung origin costs 90 s
       (ConnectionAttempts).
     when: [callee_hung]
-    worsens: [latency]
+    worsens: [outage, latency]
     by: 3x
     effect: the real CloudFront tries a hung origin three times, so users wait three times as long
   - what: >-
@@ -56,4 +56,8 @@ settings:
   - {name: OriginShield, means: {"false": keep, "*enabled: false*": keep}, example: true}
   - {name: PriceClass, means: {PriceClass_All: keep}, example: PriceClass_100}
 not_modelled: [ConnectionTimeout]
-harmless: [MaxTTL, OriginKeepaliveTimeout]
+harmless:
+  - names: [MaxTTL]
+    why: It only limits the times in cache headers, and the simulated origin sends none.
+  - names: [OriginKeepaliveTimeout]
+    why: It closes only idle connections to the origin, which costs a later miss one handshake.

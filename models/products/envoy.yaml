@@ -115,12 +115,16 @@ values:
     basis: documented
     source: Envoy documentation, How do I configure timeouts
 keeps:
+  - keys: [spills_to, processes]
+    why: It has no limit for one server, and one view of its servers.
   - keys: [streams]
     why: The timeout of a route covers the whole reply.
   - keys: [max_requests, queue_timeout, backups]
     why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [balance]
     why: The default lb_policy is ROUND_ROBIN.
+  - keys: [retry.statuses, retry.stays, eject.statuses]
+    why: Each HTTP 5xx counts as a failure, unless retry_on is gateway-error, and each retry chooses again.
   - keys: [retry.after, retry.wait]
     why: Without retry_on, napkin assumes connect-failure. The back-off is a limitation of the model.
   - keys: [eject.count, eject.trial, eject.single]
@@ -147,7 +151,7 @@ gaps:
     worsens: []
   - what: A retry begins at once, whereas Envoy first waits for a random time, up to 25 ms before the first retry.
     when: [retried]
-    worsens: [latency]
+    worsens: [outage, latency]
     by: 25ms
     effect: the real Envoy waits up to 25ms before its first retry
   - what: An attempt may go on after the timeout of the route, whereas Envoy ends it then, and the request fails.
@@ -169,6 +173,8 @@ settings:
              gateway-error: [refused, reset, time_out, overloaded, unavailable], connect-failure: [refused],
              reset-before-request: [refused], envoy-ratelimited: [rate_limited], unavailable: [unavailable],
              resource-exhausted: [overloaded, rate_limited], refused-stream: keep, cancelled: keep, "*": ignore}}
+  - {name: retry_on, key: retry.statuses, words: true, implied: true, example: gateway-error,
+     means: {5xx: [500, 502, 503, 504], gateway-error: [502, 503, 504], "*": keep}}
   - {name: retry_on, key: retry.retries, means: {refused-stream: "0", cancelled: "0", "*": keep}, example: cancelled}
   - {name: retry_host_predicate, aliases: [retry_policy.retry_host_predicate], key: "retry?.to",
      means: {"*previous_hosts*": other, "*": ignore}, example: previous_hosts}
@@ -211,4 +217,6 @@ settings:
   - {name: max_pending_requests, aliases: [circuit_breakers.max_pending_requests], means: {"1024": keep}, example: 100}
 not_modelled: [retry_back_off, retry_policy.retry_back_off, retry_budget, slow_start_config,
                enforcing_consecutive_gateway_failure]
-harmless: [consecutive_gateway_failure]
+harmless:
+  - names: [consecutive_gateway_failure]
+    why: It ejects no host without enforcing_consecutive_gateway_failure, which puts a verdict in doubt.

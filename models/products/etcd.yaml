@@ -47,7 +47,7 @@ keeps:
     why: An election begins after one to two election timeouts.
   - keys: [read_from]
     why: A linearizable read needs the leader.
-  - keys: [log_length, log_size]
+  - keys: [log_length, log_size, resyncs]
     why: The database is small, so a snapshot costs about as much as the missed log.
   - keys: [requests, max_connections]
     why: etcd sets no limit of connections.
@@ -83,5 +83,10 @@ settings:
      unless: fail_over_after, means: {"0": ignore, "-*": ignore, "#": value, "*": ignore}, example: 2500}
   - {name: DialKeepAliveTime, means: {"0": keep}, example: 10s}
 not_modelled: [quota-backend-bytes, max-request-bytes, DialKeepAliveTimeout]
-harmless: [snapshot-count]
+harmless:
+  - names: [snapshot-count]
+    why: >-
+      It decides whether a member that is behind gets the log or a snapshot. Either way the member catches up by itself,
+      and a run with a large database has a doubt.
+    source: etcd 3.4 documentation, Maintenance, Raft log retention
 lacks: [statement_timeout]

@@ -5,6 +5,9 @@ about: >-
   the same server, unless option redispatch is set. maxconn is the limit of one server.
 images: [haproxy]
 checked_by: scenarios/drills/haproxy_*.yaml
+drilled: [balance, fall, hash-type, http-reuse, inter, maxconn, option abortonclose, option http-server-close,
+          option httpchk, option redispatch, retries, retry-on, rise, timeout check, timeout connect, timeout queue,
+          timeout server]
 values:
   - key: balance
     value: weighted
@@ -17,6 +20,11 @@ values:
     setting: timeout server
     basis: documented
     source: "haproxy.cfg of Debian 12"
+  - key: spills_to
+    value: none
+    basis: measured
+    source: scenarios/drills/generated
+    note: A hash stays with its server, also if that has reached maxconn.
   - key: eject_for
     value: 0s
     basis: measured
@@ -95,6 +103,10 @@ keeps:
     why: Without timeout tunnel, timeout server also closes a quiet WebSocket.
   - keys: [cancels]
     why: Without option abortonclose, an attempt outlasts its caller.
+  - keys: [retry.statuses, retry.stays]
+    why: They follow from retry-on and from balance.
+  - keys: [processes]
+    why: All threads share the state of the servers.
   - keys: [next_server, retry.within, retry.at_once]
     why: Only retries limits the attempts.
   - keys: [eject, fail_open_below, check.fail_open_below]
@@ -109,12 +121,12 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      With option redispatch, the first retry goes to another server. With a hash as its algorithm, HAProxy does that
-      only for the last one, after two pauses of 1 s.
-    when: [retried_by_hash]
-    worsens: [latency]
-    by: 2s
-    effect: with a hash, the real HAProxy pauses twice for 1s before it tries another server
+      A retry at the same server keeps its place under maxconn, whereas HAProxy frees that place unless the connection
+      was refused. So a hung server gets further requests.
+    when: [retried_in_place and busy_max_requests]
+    worsens: [outage]
+    by: 3x
+    effect: the real HAProxy sends more than maxconn requests to a hung server while it retries there
   - what: Requests above the limit are rejected, whereas HAProxy lets those above the global maxconn wait.
     when: [busy_requests]
     worsens: []
@@ -129,13 +141,30 @@ gaps:
       Here, balance: random draws one server, whereas HAProxy takes the less loaded of two. For that, write random(2).
     when: [chose_at_random]
     worsens: []
+  - what: With two draws, a server that fails at once looks idle, and so gets more requests than with one.
+    when: [chose_at_random and met_error]
+    worsens: [outage]
+    by: 2x
+    effect: the real balance random of HAProxy is random(2), which prefers a server that fails at once
+  - what: A failure without an HTTP status is retried, whereas HAProxy retries only the statuses of retry-on.
+    when: [retried_unknown_status]
+    worsens: [outage]
+    by: 1h
+    effect: the real HAProxy does not retry these errors if they are HTTP 500
   - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.
 settings:
+  - {name: balance, key: balance, when: hash-type = consistent*, example: uri,
+     means: {source: ring_ip_hash, "uri*": ring_hash, "url_param*": ring_hash, "hdr(*)*": ring_hash,
+             roundrobin: weighted, static-rr: weighted, leastconn: least_connections_in_turn, random(1): ring_random,
+             random(2): ring_two_choices, "random(*)": ignore, first: ignore, "rdp-cookie*": ignore}}
   - {name: balance, key: balance, example: leastconn,
-     means: {roundrobin: weighted, static-rr: weighted, leastconn: least_connections, source: ip_hash, "uri*": url_hash,
-             "url_param*": url_hash, "hdr(*)*": url_hash, random(1): random, random(2): power_of_two_choices,
-             "random(*)": ignore, first: ignore, "rdp-cookie*": ignore}}
+     means: {roundrobin: weighted, static-rr: weighted, leastconn: least_connections_in_turn, source: ip_hash,
+             "uri*": url_hash, "url_param*": url_hash, "hdr(*)*": url_hash, random(1): ring_random,
+             random(2): ring_two_choices, "random(*)": ignore, first: ignore, "rdp-cookie*": ignore}}
+  - {name: balance, key: retry.stays, implied: true, when: option redispatch, example: uri,
+     means: {source: "true", "uri*": "true", "url_param*": "true", "hdr(*)*": "true",
+             "*hash": "true", "*": keep}}
   - {name: maxconn, key: max_requests, means: {"0": keep}, example: 8}
   - {name: global.maxconn, key: requests, means: {"0": keep}, at_most: "1000000", example: 4096}
   - {name: timeout queue, key: queue_timeout, unit: ms, means: {"0": keep}, example: 2s}
@@ -149,10 +178,18 @@ settings:
   - {name: retries, key: retry.retries, example: 2}
   - {name: retry-on, key: retry.after, words: true, example: all-retryable-errors,
      means: {conn-failure: [refused], empty-response: [reset], response-timeout: [time_out], "500": [unavailable],
+             "404": [unavailable],
              "502": [unavailable], "503": [overloaded, unavailable], "504": [unavailable],
              all-retryable-errors: [refused, reset, time_out, overloaded, unavailable], junk-response: keep,
              0rtt-rejected: keep, none: keep, "*": ignore}}
+  - {name: retry-on, key: retry.statuses, words: true, implied: true, example: "503",
+     means: {"404": [404], "500": [500], "502": [502], "503": [503], "504": [504],
+             all-retryable-errors: [500, 502, 503, 504], "*": keep}}
   - {name: retry-on, key: retry.retries, words: true, means: {none: "0", "*": keep}, example: none}
+  # Unless it is consistent, a hash names the same server again while that is up.
+  - {name: option redispatch, key: retry.to, example: true,
+     when: balance = source uri* url_param* hdr* ip_hash url_hash, unless: hash-type = consistent*,
+     means: {"true": any, "false": same, "0": same, "-*": any, "#": any}}
   - {name: option redispatch, key: retry.to,
      means: {"true": other, "false": same, "0": same, "-*": other, "#": other}, example: true}
   - {name: timeout connect, key: connect_timeout, unit: ms, means: {"0": 1d}, example: 2s}
@@ -171,9 +208,16 @@ settings:
   - {name: mode, means: {http: keep}, example: tcp}
   - {name: maxqueue, means: {"0": keep}, example: 10}
   - {name: slowstart, means: {"0": keep}, example: 30s}
-  - {name: hash-type, means: {"map-based*": keep}, example: consistent}
+  - {name: hash-type, means: {"map-based*": keep, "consistent*": keep}, example: consistent}
   - {name: option allbackups, means: {"true": keep}, example: false}
 not_modelled: [minconn, fullconn, fastinter, downinter, observe, on-error, error-limit, on-marked-down,
                pool-purge-delay, option tcp-check, nbthread]
-harmless: [timeout http-request, timeout http-keep-alive, timeout client-fin, timeout server-fin,
-           option splice-auto, option http-keep-alive]
+harmless:
+  - names: [timeout http-request, timeout client-fin, timeout server-fin]
+    why: They end connections that stall within the headers or while they close, and no simulated one does that.
+  - names: [timeout http-keep-alive]
+    why: It closes only idle connections of callers, who then connect again.
+  - names: [option http-keep-alive]
+    why: It is the default, and the run keeps its connections open too.
+  - names: [option splice-auto]
+    why: It changes only the CPU time of a transfer, which is an input.

@@ -230,7 +230,9 @@ gaps:
       Without a size in planning.data, a broker copies only what the run has written. Kafka copies the whole retained
       log.
     when: [added and unsized, scaled and unsized, lost_disk and came_back and unsized]
-    worsens: [replica_lag]
+    worsens: [outage, replica_lag]
+    by: 1min
+    one_server: true
     effect: a real Kafka broker copies the whole retained log, which takes longer
   - what: >-
       Without a throttle, a simulated copy yields to requests, whereas real reassignments have delayed them by seconds.
@@ -238,7 +240,7 @@ gaps:
     when: [added and moved > 1GB and without copy_rate and without send_rate,
            scaled and moved > 1GB and without copy_rate and without send_rate]
     hides_harm: true
-    worsens: [latency, replica_lag]
+    worsens: [outage, latency, replica_lag]
     by: 2s
     effect: "a real Kafka that moves {value} without a throttle can delay requests by seconds"
   - what: >-
@@ -329,9 +331,37 @@ settings:
   - {name: unclean.leader.election.enable, means: {"false": keep}, example: true}
   - {name: retention.bytes, aliases: [log.retention.bytes], means: {"-1": keep}, example: 1073741824}
   - {name: cleanup.policy, aliases: [log.cleanup.policy], means: {delete: keep}, example: compact}
+  - {name: batch.size, means: {"0": ignore, "1": ignore, "#": keep}, example: 0}
+  - {name: num.network.threads, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
+  - {name: num.io.threads, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
+  - {name: socket.send.buffer.bytes, means: {"102400": keep, "1048576": keep, "-1": keep}, example: 4096}
+  - {name: socket.receive.buffer.bytes, means: {"102400": keep, "1048576": keep, "-1": keep}, example: 4096}
+  - {name: socket.request.max.bytes, means: {"104857600": keep}, example: 1024}
+  - {name: replica.socket.timeout.ms, means: {"30000": keep}, example: 100}
+  - {name: replica.socket.receive.buffer.bytes, means: {"65536": keep, "1048576": keep, "-1": keep}, example: 4096}
+  - {name: replica.fetch.max.bytes, example: 1024,
+     means: {"1048576": keep, "2097152": keep, "5242880": keep, "10485760": keep}}
+  - {name: offsets.retention.minutes, means: {"10080": keep, "1440": keep, "20160": keep, "43200": keep}, example: 1}
 not_modelled: [transactional.id]
-harmless: [batch.size, fetch.max.wait.ms, num.network.threads, num.io.threads, num.replica.fetchers,
-           num.recovery.threads.per.data.dir, socket.send.buffer.bytes, socket.receive.buffer.bytes,
-           socket.request.max.bytes, replica.socket.timeout.ms, replica.socket.receive.buffer.bytes,
-           replica.fetch.max.bytes, log.segment.bytes, log.retention.check.interval.ms, offsets.retention.minutes,
-           auto.create.topics.enable, zookeeper.connection.timeout.ms]
+harmless:
+  - names: [num.replica.fetchers]
+    why: >-
+      The default of one thread for each leader is also the least, and more threads copy in parallel. A large copy
+      without copy_rate has a doubt of its own.
+    source: Kafka source, ReplicationConfigs
+  - names: [num.recovery.threads.per.data.dir]
+    why: >-
+      These threads work only while a broker starts or stops, and more of them shorten that. The time of a start is the
+      input restart_takes.
+    source: Kafka source, ServerLogConfigs
+  - names: [log.segment.bytes, log.retention.check.interval.ms]
+    why: >-
+      They set the size of a file of the log and how often old files are sought, so messages only stay longer than their
+      retention.
+    source: Kafka source, ServerLogConfigs
+  - names: [fetch.max.wait.ms]
+    why: A fetch returns as soon as there is a message, unless fetch.min.bytes is raised, which puts a verdict in doubt.
+  - names: [auto.create.topics.enable]
+    why: The topic exists before the run begins.
+  - names: [zookeeper.connection.timeout.ms]
+    why: It limits only the wait of a starting broker for ZooKeeper. The failover follows zookeeper.session.timeout.ms.

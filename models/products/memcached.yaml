@@ -53,6 +53,8 @@ values:
     note: A server returns after dead_timeout, even if it is still dead.
 lacks: [copies]
 keeps:
+  - keys: [evicts]
+    why: It evicts unless it is started with -M.
   - keys: [copies]
     why: One server has each object.
   - keys: [client.timeout, client.deadline]
@@ -88,4 +90,8 @@ settings:
   - {name: ignore_exc, means: {"false": keep}, example: true}
   - {name: retry_timeout, means: {"1": keep}, example: 10}
 not_modelled: ["-M"]
-harmless: ["-f"]
+harmless:
+  - names: ["-f"]
+    why: >-
+      It changes the memory that each object wastes. That matters only in a full cache, and a run that evicts warns of
+      the overhead.

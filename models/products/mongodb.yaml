@@ -86,6 +86,11 @@ values:
     setting: oplogSizeMB
     basis: assumed
     note: The default is 5% of the free disk space, between 990 MB and 50 GB.
+  - key: resyncs
+    value: false
+    basis: documented
+    source: MongoDB manual, Resync a Member of a Replica Set
+    note: A member that has fallen off the oplog stays in RECOVERING until an operator resyncs it.
 moves:
   - of: resharding
     by: copying
@@ -166,7 +171,10 @@ gaps:
     worsens: []
   - what: A restarted member works at once, whereas a real one needs seconds to start and to recover.
     when: [came_back]
-    worsens: []
+    worsens: [outage]
+    by: 3s
+    one_server: true
+    effect: a real MongoDB member needs seconds to start, and counts for no majority until then
   - what: >-
       A read needs a primary with a majority, whereas with the read concern local a real primary answers until it steps
       down.

@@ -73,6 +73,8 @@ moves:
     source: MySQL source, clone_plugin.cc
     throttle: clone_max_data_bandwidth
 keeps:
+  - keys: [silent_timeout, fail_over_pause]
+    why: By itself, it waits alike for a dead and for a silent replica, and a failover begins as soon as it can.
   - keys: [locks]
     why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [read_from]
@@ -82,7 +84,7 @@ keeps:
     why: These depend on the tool that promotes a replica.
   - keys: [needs_all_shards, requests, heartbeats_wait]
     why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
-  - keys: [log_length, log_size, log_time]
+  - keys: [log_length, log_size, log_time, resumes, resyncs, disconnect_after, reconnect_every]
     why: The binary log is kept for 30 days, whatever its size.
   - keys: [in_sync_min, lag_max, switchover, rewinds, copy_after, releases_standby]
     why: A source needs no replica, and a semi-synchronous one also waits for a replica that has stopped by plan.
@@ -125,4 +127,7 @@ settings:
   - {name: innodb_flush_log_at_trx_commit, means: {"1": keep}, example: 2}
   - {name: sync_binlog, means: {"1": keep}, example: 0}
   - {name: wait_timeout, means: {"28800": keep}, example: 10}
-harmless: [replica_parallel_workers]
+harmless:
+  - names: [replica_parallel_workers]
+    why: The simulated replica applies the log on one thread, which is the least that any value gives.
+    source: MySQL 8.0 Reference Manual, Replication Threads

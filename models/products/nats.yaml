@@ -129,7 +129,9 @@ gaps:
       Deliveries follow the leader of the stream, whereas a real consumer has a leader of its own. The death of any
       server can therefore stop a real one for an election.
     when: [refused, peer_refused]
-    worsens: [lag, length]
+    worsens: [outage, lag, length]
+    by: 7s
+    one_server: true
     effect: a real NATS consumer has its own leader, so any server's death can pause deliveries
   - what: Subjects and core NATS without streams are not modelled.
     harmless: A scenario cannot ask for them.

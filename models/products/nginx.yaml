@@ -6,6 +6,9 @@ about: >-
 images: [nginx, openresty]
 lacks: [check]
 checked_by: scenarios/drills/nginx_*.yaml
+drilled: [fail_timeout, hash, ip_hash, keepalive, least_conn, max_conns, max_fails, proxy_connect_timeout,
+          proxy_ignore_client_abort, proxy_next_upstream, proxy_next_upstream_timeout, proxy_next_upstream_tries,
+          proxy_read_timeout, random, worker_processes]
 values:
   - key: balance
     value: weighted
@@ -29,13 +32,17 @@ values:
     source: "nginx source, ngx_event.c"
     note: >-
       A worker process has 512 connections, and a request needs two. The value is for four workers. worker_processes
-      changes only this limit, and not cores.
+      changes this limit, but not cores.
   - key: retry.after
     value: [refused, reset, time_out]
     setting: proxy_next_upstream
     basis: measured
     source: scenarios/drills/nginx_pause_get.yaml
-    note: The failure unavailable stands for each of HTTP 500, 502, 503 and 504.
+  - key: spills_to
+    value: backups
+    basis: measured
+    source: scenarios/drills/generated
+    note: A backup gets each request that the other servers cannot take, or have failed.
   - key: retry.to
     value: untried
     basis: documented
@@ -98,7 +105,11 @@ keeps:
     why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [counts_connecting]
     why: napkin assumes that a request counts as load from the choice of its server on.
-  - keys: [next_server, retry.wait, retry.within, retry.at_once]
+  - keys: [retry.statuses, eject.statuses]
+    why: They follow from proxy_next_upstream.
+  - keys: [processes]
+    why: It follows from worker_processes, unless the group has a zone.
+  - keys: [next_server, retry.wait, retry.within, retry.at_once, retry.stays]
     why: A failed request goes to the next server at once, until all have been tried.
   - keys: [eject.at_most, eject.rounds, eject.longest, fail_open_below]
     why: All servers can be ejected, each time for fail_timeout. The answer is then HTTP 502.
@@ -110,16 +121,23 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      A replica of the balancer has one view of its servers, whereas each nginx worker process has its own ejections
-      unless the group has a zone. In nginx, a failure also lowers the weight of a server for a while.
-    when: [ejected]
+      Without worker_processes, a replica has one view of its servers, whereas each nginx worker process has its own
+      ejections unless the group has a zone. In nginx, a failure also lowers the weight of a server for a while.
+    when: [ejected and without processes]
     behind: true
     worsens: [outage]
     by: 4x
     one_server: true
     effect: without a shared zone, each real nginx worker has to find a bad server by itself
-  - what: max_conns limits a whole balancer, whereas nginx applies it to each worker unless the group has a zone.
-    when: [busy_max_requests]
+  - what: A failure without an HTTP status is retried, whereas nginx retries only those of proxy_next_upstream.
+    when: [retried_unknown_status]
+    worsens: [outage]
+    by: 1h
+    effect: the real nginx does not retry these errors if they are HTTP 500
+  - what: >-
+      Without worker_processes, max_conns limits a whole balancer, whereas nginx applies it to each worker unless the
+      group has a zone.
+    when: [busy_max_requests and without processes]
     worsens: [latency]
     by: 4x
     effect: without a shared zone, the real nginx allows max_conns per worker, so servers get more
@@ -134,7 +152,7 @@ settings:
   - {name: proxy_next_upstream, key: retry.after, words: true, example: error timeout http_503,
      means: {error: [refused, reset], timeout: [time_out], http_500: [unavailable], http_502: [unavailable],
              http_503: [overloaded, unavailable], http_504: [unavailable], http_429: [rate_limited],
-             invalid_header: keep, non_idempotent: keep, "off": keep, "*": ignore}}
+             http_404: [unavailable], invalid_header: keep, non_idempotent: keep, "off": keep, "*": ignore}}
   - {name: proxy_next_upstream, key: retry.retries, words: true, means: {"off": "0", "*": keep}, example: "off"}
   - {name: proxy_next_upstream, key: retry.not_idempotent, when: retry.not_idempotent, words: true,
      means: {non_idempotent: [], "*": keep}, example: error non_idempotent}
@@ -142,6 +160,14 @@ settings:
      means: {http_503: [refused, reset, time_out, overloaded, unavailable],
              "http_50*": [refused, reset, time_out, unavailable],
              http_429: [refused, reset, time_out, rate_limited], "*": keep}}
+  - {name: proxy_next_upstream, key: retry.statuses, implied: true, words: true, example: http_503,
+     means: {http_404: [404], http_500: [500], http_502: [502], http_503: [503], http_504: [504], "*": keep}}
+  - {name: proxy_next_upstream, key: eject.statuses, implied: true, words: true, example: http_503,
+     means: {http_500: [500], http_502: [502], http_503: [503], http_504: [504], "*": keep}}
+  - {name: upstream.zone, key: processes, means: {"*": 1}, example: web 64k}
+  - {name: worker_processes, key: processes, unless: upstream.zone, at_most: "1024", example: 2,
+     means: {auto: "{cores}", "0": ignore, "-*": ignore, "0.*": ignore, "#": value, "*": ignore},
+     names: {cores: [cores, 4]}}
   - {name: max_conns, key: max_requests,
      means: {"0": keep, "-*": ignore, "0.*": ignore, "*%": ignore, "*b": ignore, "#": value, "*": ignore},
      at_most: "1000000", example: 8}
@@ -164,7 +190,15 @@ settings:
      means: {"0": keep, "#": "true", "*": ignore}, example: 32}
   - {name: keepalive, key: idle_timeout, implied: true, means: {"0": keep, "#": 60s, "*": keep}, example: 32}
   - {name: proxy_buffering, means: {"on": keep}, example: "off"}
+  - {name: proxy_http_version, means: {"1.1": keep}, example: "1.0"}
 not_modelled: [slow_start, limit_req, limit_conn, client_max_body_size, proxy_cache, proxy_cache_valid,
                proxy_cache_use_stale]
-harmless: [proxy_send_timeout, keepalive_timeout, keepalive_requests, proxy_http_version, upstream.zone, sendfile,
-           tcp_nodelay]
+harmless:
+  - names: [proxy_send_timeout]
+    why: >-
+      It runs only while a server takes no more bytes of a request. A request that fits the buffers of the socket waits
+      for proxy_read_timeout instead.
+  - names: [keepalive_timeout, keepalive_requests]
+    why: They close a connection between two requests, which costs the next one a handshake.
+  - names: [sendfile, tcp_nodelay]
+    why: They tune how bytes are handed to the kernel, and change no limit, timeout or choice of a server.

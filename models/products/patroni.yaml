@@ -6,6 +6,8 @@ about: >-
   verb crash ends only PostgreSQL, which Patroni restarts in place.
 images: [patroni, spilo]
 checked_by: scenarios/drills/patroni_*.yaml
+drilled: [connect_timeout, loop_wait, max_wal_size, retry_timeout, synchronous_mode, synchronous_mode_strict, ttl,
+          use_slots, wal_keep_size]
 values:
   - key: replicas
     value: 2
@@ -32,6 +34,12 @@ values:
     basis: documented
     source: Patroni 3.0.2, patroni/config.py
     note: A primary that cannot reach etcd is demoted.
+  - key: log_size
+    value: 144MiB
+    setting: wal_keep_size
+    basis: documented
+    source: Patroni source, CMDLINE_OPTIONS
+    note: Patroni sets 128MB, and one segment is in use.
   - key: promotion_takes
     value: 1s
     basis: assumed
@@ -47,6 +55,12 @@ values:
     setting: synchronous_mode
     basis: assumed
     note: Patroni releases a dead synchronous standby in its next loop, on average after half of loop_wait.
+  - key: silent_timeout
+    value: 30s
+    setting: ttl
+    basis: measured
+    source: scenarios/drills/generated
+    note: Patroni releases a hung synchronous standby only when its key in etcd has expired.
   - key: releases_standby
     value: true
     basis: documented
@@ -61,8 +75,11 @@ gaps:
   - what: >-
       Unlike in Patroni, a replica that lags more than maximum_lag_on_failover can be promoted. With synchronous_mode,
       so can a replica that was not synchronous.
-    when: [lost]
-    worsens: []
+    when: [lost > 1000, lost > 100 and size > 10kB, lost and size > 100kB, lost and with acknowledgements]
+    worsens: [outage]
+    by: 10min
+    one_server: true
+    effect: a real Patroni promotes no standby that is this far behind, so writes wait for an operator
   - what: >-
       Patroni hangs together with its PostgreSQL, whereas a real Patroni keeps the leader key if only PostgreSQL hangs.
       The model has no watchdog.
@@ -85,6 +102,7 @@ gaps:
     effect: a real Patroni switchover blocks writes for about 0.6s longer
 settings:
   - {name: ttl, key: fail_over_after, unit: s, example: 60}
+  - {name: ttl, key: silent_timeout, unit: s, implied: true, means: {"#": value, "*": keep}, example: 60}
   - {name: loop_wait, key: heartbeat_every, unit: s, example: 5}
   - {name: synchronous_standby_names, key: acknowledge_timeout, implied: true, when: replicas > 1,
      unless: synchronous_mode, means: {"true": keep, "null": keep, "*": never}, example: "*"}
@@ -105,4 +123,11 @@ settings:
   - {name: failsafe_mode, means: {"false": keep}, example: true}
   - {name: primary_start_timeout, aliases: [master_start_timeout], means: {"300": keep}, example: 0}
   - {name: use_pg_rewind, means: {"true": keep}, example: false}
-harmless: [maximum_lag_on_failover, use_slots]
+  - {name: maximum_lag_on_failover, example: 0,
+     means: {"1048576": keep, "10485760": keep, "33554432": keep, "104857600": keep}}
+harmless:
+  - names: [use_slots]
+    why: >-
+      The run keeps only the log of wal_keep_size, as Patroni does without slots. Slots keep more, which can only spare
+      a standby a new copy.
+    source: Patroni 3.0.2, patroni/config.py and patroni/postgresql/config.py

@@ -50,7 +50,12 @@ values:
     value: 16MiB
     setting: wal_keep_size
     basis: assumed
-    note: One segment. With a slot, write max_slot_wal_keep_size.
+    note: One segment. With a slot, write primary_slot_name, or its limit max_slot_wal_keep_size.
+  - key: reconnect_every
+    value: 5s
+    setting: wal_retrieve_retry_interval
+    basis: measured
+    source: scenarios/drills/generated
   - key: log_time
     value: 5min
     setting: checkpoint_timeout
@@ -80,6 +85,8 @@ moves:
     after_crash: pg_basebackup ends with an error, and an operator or a tool must start it again.
     leaves_out: It first waits for a checkpoint.
 keeps:
+  - keys: [silent_timeout, fail_over_pause]
+    why: By itself, it waits alike for a dead and for a silent replica, and a failover begins as soon as it can.
   - keys: [locks]
     why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [read_from]
@@ -91,6 +98,8 @@ keeps:
     why: These depend on the tool that promotes a standby.
   - keys: [needs_all_shards, requests, heartbeats_wait]
     why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
+  - keys: [resumes, resyncs, disconnect_after]
+    why: A standby knows its place in the log, and its connection keeps none of it. See below for a new copy.
   - keys: [log_length]
     why: log_size limits the log.
   - keys: [in_sync_min, lag_max, switchover, rewinds, copy_after, releases_standby]
@@ -128,11 +137,15 @@ gaps:
       The log of one checkpoint_timeout always stays, whereas PostgreSQL removes it earlier when it exceeds
       max_wal_size. Without a slot or wal_keep_size, this standby may need a new copy.
     when: [long_catch_up]
-    worsens: [lag, restore_time]
+    worsens: [outage, lag, restore_time]
+    by: 1min
+    one_server: true
     effect: a real standby this far behind may need a full new copy, unless it has a slot
   - what: A standby gets a new copy by itself, whereas in reality an operator or a tool starts pg_basebackup.
     when: [began_full_copy, copied_all and lost_disk]
-    worsens: [lag, restore_time]
+    worsens: [outage, lag, restore_time]
+    by: 10min
+    one_server: true
     effect: a real standby gets a new copy only when an operator or a tool starts pg_basebackup
   - what: >-
       Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby
@@ -147,9 +160,14 @@ settings:
   - {name: synchronous_standby_names, key: acknowledgements, implied: true, when: replicas > 1,
      unless: synchronous_mode, example: "ANY 2 (a, b)",
      means: {"true": keep, "null": keep, "any 1*(*": keep, "*1*(*": 1, "*2*(*": 2, "*3*(*": 3, "*(*": ignore, "*": 1}}
+  # The first of these three rows that gives a size counts. wal_keep_size is a minimum beside a slot's limit.
   - {name: max_slot_wal_keep_size, key: log_size, unit: MiB, implied: true, example: 10240,
-     means: {"-1": 1000TB, "0": keep, "#": value, "*": ignore}}
+     means: {"-1": keep, "#": "{value}", "*": ignore}, at_least: kept + 16MiB, names: {kept: [wal_keep_size, 0B]}}
+  - {name: primary_slot_name, key: log_size, implied: true, means: {"true": keep, "null": keep, "*": 1000TB},
+     example: standby_1}
   - {name: wal_keep_size, key: log_size, unit: MiB, implied: true, formula: value + 16MiB, example: 10240,
+     means: {"-*": ignore, "#": value, "*": ignore}}
+  - {name: wal_retrieve_retry_interval, key: reconnect_every, unit: ms, implied: true, example: 1000,
      means: {"-*": ignore, "#": value, "*": ignore}}
   - {name: checkpoint_timeout, key: log_time, unit: s, implied: true, example: 900,
      means: {"0": keep, "-*": ignore, "#": value, "*": ignore}}
@@ -164,8 +182,31 @@ settings:
   - {name: idle_session_timeout, means: {"0": keep}, example: 1000}
   - {name: wal_sender_timeout, means: {"60s": keep, "1min": keep, "60000": keep}, example: 5s}
   - {name: max_wal_senders, means: {"10": keep}, example: 1}
+  # Below 1GB, a checkpoint removes the log before a run warns of a long catch-up.
+  - {name: max_wal_size, example: 32MB,
+     means: {1GB: keep, "0.*": ignore, "*GB": keep, "1024": keep, 1024MB: keep, "2048": keep, 2048MB: keep,
+             "4096": keep, 4096MB: keep}}
+  - {name: wal_level, means: {replica: keep, logical: keep, hot_standby: keep, archive: keep}, example: minimal}
+  - {name: max_replication_slots, means: {"0": ignore, "#": keep}, example: 0}
 not_modelled: [max_standby_streaming_delay]
-harmless: [superuser_reserved_connections, shared_buffers, temp_buffers, work_mem, maintenance_work_mem,
-           effective_cache_size, effective_io_concurrency, random_page_cost, max_worker_processes, max_parallel_workers,
-           autovacuum_max_workers, wal_level, wal_buffers, wal_writer_delay, min_wal_size, max_wal_size,
-           checkpoint_completion_target, archive_mode, max_replication_slots, hot_standby_feedback]
+harmless:
+  - names: [superuser_reserved_connections]
+    why: A run that uses 70% of max_connections already has a doubt about the reserved connections.
+  - names: [shared_buffers, temp_buffers, work_mem, maintenance_work_mem, effective_cache_size,
+            effective_io_concurrency, random_page_cost, max_worker_processes, max_parallel_workers,
+            autovacuum_max_workers]
+    why: They change how long a statement takes, and that time is an input.
+  - names: [wal_buffers, min_wal_size, checkpoint_completion_target]
+    why: >-
+      They smooth the writing of the log and of pages, and so change the time of a write, which is an input. None of
+      them loses a commit or starts a checkpoint.
+    source: PostgreSQL manual, WAL Configuration
+  - names: [wal_writer_delay]
+    why: It decides how many commits a crash loses with synchronous_commit = off, which puts a verdict in doubt.
+    source: PostgreSQL manual, Asynchronous Commit
+  - names: [archive_mode]
+    why: Archiving can only keep a segment of the log for longer.
+    source: PostgreSQL manual, WAL Configuration
+  - names: [hot_standby_feedback]
+    why: Switched on, it prevents conflicts of the queries on a standby, and the run has none.
+    source: postgresql.conf.sample of PostgreSQL 15

@@ -50,6 +50,8 @@ values:
     basis: assumed
     note: The start and the crash recovery of a database with little load.
 keeps:
+  - keys: [silent_timeout, fail_over_pause]
+    why: By itself, it waits alike for a dead and for a silent replica, and a failover begins as soon as it can.
   - keys: [locks]
     why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [acknowledgements, promote, fencing, step_down_after, empty_primary]
@@ -60,7 +62,7 @@ keeps:
     why: The limit depends on the instance class.
   - keys: [needs_all_shards, requests, heartbeats_wait]
     why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
-  - keys: [log_length, log_size, log_time]
+  - keys: [log_length, log_size, log_time, resumes, resyncs, disconnect_after, reconnect_every]
     why: The standby has a mirror of the disk.
   - keys: [in_sync_min, lag_max, switchover, rewinds, copy_after, releases_standby]
     why: The provider hands over in order, and mends the standby by itself.
@@ -82,5 +84,8 @@ settings:
   - {name: max_execution_time, means: {"0": keep}, example: 1000}
   - {name: lock_timeout, means: {"0": keep}, example: 1000}
 not_modelled: [AllocatedStorage, Iops]
-harmless: [BackupRetentionPeriod]
+harmless:
+  - names: [BackupRetentionPeriod]
+    why: It says how long the daily backups are kept. They are taken from the standby, and a failover uses none.
+    source: Amazon RDS User Guide, Managing automated backups
 lacks: [read_from]

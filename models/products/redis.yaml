@@ -28,6 +28,8 @@ values:
     note: The usual setting of a cache. fifo stands for the random policies and for volatile-ttl.
 lacks: [copies]
 keeps:
+  - keys: [evicts]
+    why: A cache is usually set to evict. Write maxmemory-policy if it is not.
   - keys: [copies]
     why: One server has each object.
   - keys: [shard_by, client.next_server, eject_for, client.probe, client.timeouts]
@@ -40,8 +42,8 @@ keeps:
     why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      A full cache always evicts, whereas Redis with its default policy noeviction rejects writes. Its volatile policies
-      evict only keys that expire, and its LRU takes samples.
+      Without maxmemory-policy, a full cache evicts, whereas the default of Redis is noeviction, which rejects writes.
+      Its volatile policies evict only keys that expire, and its LRU takes samples.
     when: [evicted]
     worsens: []
   - what: Idle connections do not count against the limit of connections.
@@ -60,11 +62,27 @@ settings:
   - {name: maxmemory, key: capacity, implied: true, unless: memory, means: {"0": 100M, "*": keep}, example: 0}
   - {name: maxmemory-policy, key: policy, example: allkeys-lfu,
      means: {allkeys-lru: lru, volatile-lru: lru, allkeys-lfu: lfu, volatile-lfu: lfu, allkeys-random: fifo,
-             volatile-random: fifo, volatile-ttl: fifo, noeviction: ignore}}
+             volatile-random: fifo, volatile-ttl: fifo, noeviction: keep}}
+  - {name: maxmemory-policy, key: evicts, means: {noeviction: "false", "*": keep}, example: noeviction}
   - {name: io-threads, means: {"1": keep}, example: 4}
   - {name: appendfsync, means: {everysec: keep, "no": keep}, example: always}
   - {name: timeout, means: {"0": keep}, example: 300}
+  - {name: auto-aof-rewrite-percentage, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
+  - {name: maxmemory-samples, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
 not_modelled: [client-output-buffer-limit]
-harmless: [appendonly, save, stop-writes-on-bgsave-error, no-appendfsync-on-rewrite, auto-aof-rewrite-percentage,
-           auto-aof-rewrite-min-size, tcp-keepalive, tcp-backlog, hz, activerehashing, lua-time-limit,
-           maxmemory-samples]
+harmless:
+  - names: [appendonly, save, no-appendfsync-on-rewrite]
+    why: They decide what a server holds after a restart, and each run with a restart warns of lost and stale data.
+    source: redis.conf of Redis 7.0
+  - names: [stop-writes-on-bgsave-error]
+    why: It acts only after a snapshot has failed, and a scenario has no such fault.
+    source: redis.conf of Redis 7.0
+  - names: [auto-aof-rewrite-min-size]
+    why: It only spares a small append-only file its rewrite, and changes no data.
+    source: redis.conf of Redis 7.0
+  - names: [tcp-keepalive, tcp-backlog]
+    why: They concern the connections of dead callers and those that wait to be accepted, and end no command.
+  - names: [hz, activerehashing]
+    why: They pace work in the background, which takes about a millisecond at a time.
+    source: redis.conf of Redis 7.0

@@ -96,6 +96,12 @@ values:
     basis: documented
     source: Redis 7.0 source, masterTryPartialResynchronization
     note: One write beyond the point of the promotion means a full copy.
+  - key: disconnect_after
+    value: 60s
+    setting: repl-timeout
+    basis: documented
+    source: redis.conf of Redis 7.0
+    note: The backlog matters only after a replica has lost its connection.
   - key: copy_after
     value: 5s
     setting: repl-diskless-sync-delay
@@ -121,8 +127,11 @@ moves:
       - {key: row_work, value: 31us, basis: measured, source: scripts/real_drills/row_costs.py,
          note: The cost at the busier of the two servers.}
       - {key: kb_work, value: 11us, unless: row_work, basis: measured, source: scripts/real_drills/row_costs.py}
-      - {key: row_wait, value: 176us, setting: cluster-pipeline, basis: assumed,
+      - {key: row_wait, value: 176us, basis: assumed,
          note: "Three round trips of 500 us for ten keys, and a measured 26 us of the other server and of redis-cli."}
+      - {key: batch, value: 10, basis: documented, source: "Redis source, redis-cli.c",
+         note: "For another --cluster-pipeline, write batch, and row_wait as 1500us / batch + 26us."}
+      - {key: pieces, value: 32, basis: assumed, note: Each piece stands for many slots.}
       - {key: step, value: 0s, basis: documented, source: "Redis source, redis-cli.c"}
       - {key: keep, value: 0s, basis: documented, source: "Redis source, redis-cli.c"}
       - {key: discovery_takes, value: 0s, basis: documented, source: Redis documentation of CLUSTER SETSLOT,
@@ -130,12 +139,18 @@ moves:
 keeps:
   - keys: [read_from]
     why: Reads go to the primary, unless the application sends them elsewhere.
-  - keys: [acknowledgements, acknowledge_timeout]
+  - keys: [acknowledgements, acknowledge_timeout, silent_timeout]
     why: These are the arguments of WAIT, which the application chooses.
+  - keys: [reconnect_every]
+    why: A replica tries to reach its primary at least once a second.
+  - keys: [resumes, resyncs]
+    why: A snapshot has the replica's place in the log, but an append-only file has not. Redis begins each copy itself.
   - keys: [max_connections, log_length, log_time]
     why: requests stands for maxclients, and log_size limits the log.
   - keys: [in_sync_min, lag_max, releases_standby]
     why: By default, a primary needs no replica. With min-replicas-to-write, a silent one counts for 10 s.
+  - keys: [fail_over_pause]
+    why: A replica begins the failover itself, as soon as it is back.
   - keys: [switchover]
     why: CLUSTER FAILOVER pauses the primary until its replica has caught up.
   - keys: [client.timeout, client.deadline]
@@ -165,7 +180,10 @@ gaps:
       The first vote always succeeds, whereas a real split vote costs four node timeouts. Callers repeat a command for 3
       s, but redis-py gives up sooner after CLUSTERDOWN.
     when: [suspected, promoted]
-    worsens: []
+    worsens: [outage]
+    by: 2s
+    one_server: true
+    effect: the real redis-py gives up sooner in a failover, so more commands fail
   - what: >-
       A move of slots goes on after a node fails, whereas redis-cli stops, and an operator must repair the open slot.
     when: [phase_begun and refused, phase_begun and suspected, phase_begun and came_back_from_fault]
@@ -178,6 +196,14 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis refuses writes until its replica has copied all the data, which takes longer
+  - what: >-
+      A silent replica stays connected however much it lacks, whereas Redis drops it at client-output-buffer-limit,
+      which is 256 MB by default.
+    when: [large_buffer]
+    worsens: [outage, lag]
+    by: 30s
+    one_server: true
+    effect: a real Redis drops a replica that is 256MB behind, which then needs a full copy
   - what: >-
       A full copy always succeeds, whereas Redis begins again if the writes of that time exceed
       client-output-buffer-limit. A real replica also answers nothing while it loads the copy.
@@ -211,11 +237,34 @@ settings:
      means: {"-*": ignore, "#": value, "*": ignore}, example: 1}
   - {name: replica-serve-stale-data, aliases: [slave-serve-stale-data], means: {"yes": keep}, example: "no"}
   - {name: repl-disable-tcp-nodelay, means: {"no": keep}, example: "yes"}
-  - {name: repl-timeout, means: {"60": keep}, example: 5}
+  - {name: repl-timeout, key: disconnect_after, unit: s, implied: true, example: 5,
+     means: {"-*": ignore, "#": value, "*": ignore}}
+  - {name: appendonly, key: resumes, implied: true, means: {"yes": "false", "*": keep}, example: "yes"}
   - {name: cluster-allow-reads-when-down, means: {"no": keep}, example: "yes"}
   - {name: cluster-replica-validity-factor, aliases: [cluster-slave-validity-factor], means: {"0": keep}, example: 10}
+  - {name: auto-aof-rewrite-percentage, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
+  - {name: replica-read-only, aliases: [slave-read-only], means: {"yes": keep}, example: "no"}
+  - {name: save, key: resumes, implied: true, means: {"true": "false", "*": keep}, example: 60 1}  # "true" matches ""
+  - {name: cluster-migration-barrier, means: {"0": ignore, "#": keep}, example: 0}
 not_modelled: [client-output-buffer-limit]
-harmless: [appendonly, save, stop-writes-on-bgsave-error, no-appendfsync-on-rewrite, auto-aof-rewrite-percentage,
-           auto-aof-rewrite-min-size, tcp-keepalive, tcp-backlog, hz, activerehashing, lua-time-limit,
-           maxmemory-samples, replica-read-only, slave-read-only, cluster-migration-barrier]
+harmless:
+  - names: [no-appendfsync-on-rewrite]
+    why: >-
+      It can lose up to 30 s of writes in a crash. A run in which a restarted server is the primary already warns of
+      lost writes.
+    source: redis.conf of Redis 7.0
+  - names: [stop-writes-on-bgsave-error]
+    why: It acts only after a snapshot has failed, and a scenario has no such fault.
+    source: redis.conf of Redis 7.0
+  - names: [auto-aof-rewrite-min-size]
+    why: It only spares a small append-only file its rewrite, and changes no data.
+    source: redis.conf of Redis 7.0
+  - names: [tcp-keepalive, tcp-backlog]
+    why: They concern the connections of dead callers and those that wait to be accepted, and end no command.
+  - names: [hz, activerehashing]
+    why: They pace work in the background, which takes about a millisecond at a time.
+    source: redis.conf of Redis 7.0
+  - names: [maxmemory-samples]
+    why: It matters only if the store evicts, and a maxmemory-policy that does puts a verdict in doubt.
 lacks: [statement_timeout]

@@ -7,6 +7,8 @@ priced_as: {machines: cache., free_between_zones: replication}
 client: Sentinel of redis-py 4.3
 checked_by: scenarios/drills/redis_kill.yaml and three further drills
 in_memory: true
+drilled: [appendonly, down-after-milliseconds, failover-timeout, min-replicas-max-lag, min-replicas-to-write, quorum,
+          repl-backlog-size, repl-diskless-sync-delay, repl-timeout]
 values:
   - key: locks
     value: none
@@ -54,6 +56,12 @@ values:
     basis: measured
     source: scenarios/drills/redis_kill.yaml
     note: The Sentinels elect a leader, promote a replica, and wait for its next report.
+  - key: fail_over_pause
+    value: 6min
+    setting: failover-timeout
+    basis: measured
+    source: scenarios/drills/generated
+    note: Without a usable replica, the Sentinels give up, and try again after twice failover-timeout.
   - key: fencing
     value: false
     setting: min-replicas-to-write = 0
@@ -83,6 +91,12 @@ values:
     basis: documented
     source: Redis 7.0 source, masterTryPartialResynchronization
     note: One write beyond the point of the promotion means a full copy.
+  - key: disconnect_after
+    value: 60s
+    setting: repl-timeout
+    basis: documented
+    source: redis.conf of Redis 7.0
+    note: The backlog matters only after a replica has lost its connection.
   - key: copy_after
     value: 5s
     setting: repl-diskless-sync-delay
@@ -102,8 +116,12 @@ values:
 keeps:
   - keys: [read_from]
     why: Reads go to the primary, unless the application sends them elsewhere.
-  - keys: [acknowledgements, acknowledge_timeout]
+  - keys: [acknowledgements, acknowledge_timeout, silent_timeout]
     why: These are the arguments of WAIT, which the application chooses.
+  - keys: [reconnect_every]
+    why: A replica tries to reach its primary at least once a second.
+  - keys: [resumes, resyncs]
+    why: A snapshot has the replica's place in the log, but an append-only file has not. Redis begins each copy itself.
   - keys: [max_connections, log_length, log_time]
     why: requests stands for maxclients, and log_size limits the log.
   - keys: [in_sync_min, lag_max, releases_standby]
@@ -134,8 +152,7 @@ gaps:
     when: [stepped_down]
     worsens: []
   - what: >-
-      A failover begins as soon as it can, whereas real Sentinels wait for twice failover-timeout after a split vote or
-      a failed attempt.
+      The first vote always succeeds, whereas real Sentinels wait for twice failover-timeout after a split vote.
     when: [promoted]
     worsens: []
   - what: >-
@@ -145,6 +162,14 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis refuses writes until its replica has copied all the data, which takes longer
+  - what: >-
+      A silent replica stays connected however much it lacks, whereas Redis drops it at client-output-buffer-limit,
+      which is 256 MB by default.
+    when: [large_buffer]
+    worsens: [outage, lag]
+    by: 30s
+    one_server: true
+    effect: a real Redis drops a replica that is 256MB behind, which then needs a full copy
   - what: >-
       A full copy always succeeds, whereas Redis begins again if the writes of that time exceed
       client-output-buffer-limit. A real replica also answers nothing while it loads the copy.
@@ -176,12 +201,38 @@ settings:
      means: {"-*": ignore, "#": value, "*": ignore}, example: 1}
   - {name: replica-serve-stale-data, aliases: [slave-serve-stale-data], means: {"yes": keep}, example: "no"}
   - {name: repl-disable-tcp-nodelay, means: {"no": keep}, example: "yes"}
-  - {name: repl-timeout, means: {"60": keep}, example: 5}
+  - {name: repl-timeout, key: disconnect_after, unit: s, implied: true, example: 5,
+     means: {"-*": ignore, "#": value, "*": ignore}}
+  - {name: appendonly, key: resumes, implied: true, means: {"yes": "false", "*": keep}, example: "yes"}
   - {name: replica-priority, aliases: [slave-priority], means: {"100": keep}, example: 0}
   - {name: quorum, means: {"2": keep}, example: 3}
   - {name: master-reboot-down-after-period, means: {"0": keep}, example: 1000}
+  - {name: auto-aof-rewrite-percentage, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
+  - {name: replica-read-only, aliases: [slave-read-only], means: {"yes": keep}, example: "no"}
+  - {name: save, key: resumes, implied: true, means: {"true": "false", "*": keep}, example: 60 1}  # "true" matches ""
+  - {name: parallel-syncs, means: {"0": ignore, "#": keep}, example: 0}
+  # The Sentinels cancel a promotion that takes longer than this.
+  - {name: failover-timeout, key: fail_over_pause, unit: ms, implied: true, example: 60000,
+     means: {"-*": ignore, "#": "{2 * value}", "*": ignore}}
 not_modelled: [client-output-buffer-limit]
-harmless: [appendonly, save, stop-writes-on-bgsave-error, no-appendfsync-on-rewrite, auto-aof-rewrite-percentage,
-           auto-aof-rewrite-min-size, tcp-keepalive, tcp-backlog, hz, activerehashing, lua-time-limit,
-           maxmemory-samples, replica-read-only, slave-read-only, failover-timeout, parallel-syncs]
+harmless:
+  - names: [no-appendfsync-on-rewrite]
+    why: >-
+      It can lose up to 30 s of writes in a crash. A run in which a restarted server is the primary already warns of
+      lost writes.
+    source: redis.conf of Redis 7.0
+  - names: [stop-writes-on-bgsave-error]
+    why: It acts only after a snapshot has failed, and a scenario has no such fault.
+    source: redis.conf of Redis 7.0
+  - names: [auto-aof-rewrite-min-size]
+    why: It only spares a small append-only file its rewrite, and changes no data.
+    source: redis.conf of Redis 7.0
+  - names: [tcp-keepalive, tcp-backlog]
+    why: They concern the connections of dead callers and those that wait to be accepted, and end no command.
+  - names: [hz, activerehashing]
+    why: They pace work in the background, which takes about a millisecond at a time.
+    source: redis.conf of Redis 7.0
+  - names: [maxmemory-samples]
+    why: It matters only if the store evicts, and a maxmemory-policy that does puts a verdict in doubt.
 lacks: [statement_timeout]

@@ -71,4 +71,6 @@ settings:
   - {name: retry_mode, aliases: [retries.mode], key: client.retry.retries, implied: true,
      means: {legacy: keep, standard: "2", "*": ignore}, example: standard}
 not_modelled: [multipart_threshold, multipart_chunksize]
-harmless: [max_pool_connections]
+harmless:
+  - names: [max_pool_connections]
+    why: It limits only the connections that are kept. A further call opens one of its own, and does not wait.

@@ -154,4 +154,10 @@ settings:
   - {name: retry_mode, means: {legacy: keep, standard: keep}, example: adaptive}
   - {name: DelaySeconds, means: {"0": keep}, example: 10}
   - {name: FifoQueue, means: {"false": keep}, example: true}
-harmless: [WaitTimeSeconds, ReceiveMessageWaitTimeSeconds, ContentBasedDeduplication]
+harmless:
+  - names: [WaitTimeSeconds, ReceiveMessageWaitTimeSeconds]
+    why: >-
+      A receive returns as soon as it has a message. They change the number of empty receives, which the bill names as
+      left out.
+  - names: [ContentBasedDeduplication]
+    why: Only a FIFO queue has it, and FifoQueue puts a verdict in doubt.

@@ -90,7 +90,7 @@ Table phase_table(const planning::MoveReport& report) {
                    {is_diluted ? "of all requests in " + clock_text(to_seconds(run->measured()))
                     : name == "wait"     ? "until at_least has passed"
                     : name != "cut-over" ? ""
-                    : is_in_pieces       ? "in reality, once for each piece"
+                    : is_in_pieces       ? "once for each piece of the rows"
                                          : "writes to the moving rows wait"}});
   };
   add("before", "", &report.stretches.before);

@@ -30,13 +30,14 @@ def only_table(section: str) -> str:
 def simulated_sections(job: Job, only: str) -> dict[Path, str]:
     done = run(job.napkin, "trust", "--quiet", *(["--only", only] if only else []), "--markdown", statuses=VERDICTS)
     # A fingerprint also changes if all values stay.
-    sections = sections_of(re.sub(r", fingerprint [0-9a-f]+", "", done.stdout))
+    text = re.sub(r", fingerprint [0-9a-f]+", "", done.stdout)
+    sections = sections_of(re.sub(r"^\*\*(MET|MISSED|INCONCLUSIVE)\*\* .*\n\n", "", text, flags=re.M))
     heading = heading_of(read_rows("".join(sections.values())))
     if not done.stdout.startswith((heading + "\n", heading + ", but ")):
         raise RenewError(f"the rows of napkin trust add up to '{heading}', but it prints:\n{done.stdout[:200]}")
     if done.returncode != MET:
         job.problems.append(f"napkin does not confirm all results of theory and publications:\n{done.stderr}")
-    return {path: only_table(text) if path.parent.name == "drills" else text for path, text in sections.items()}
+    return {path: only_table(one) if path.parent.name == "drills" else one for path, one in sections.items()}
 
 
 def renewed(job: Job, selections: list[str]) -> Record:

@@ -1,3 +1,9 @@
+// The intervals are so wide that two equal designs cause a false alarm in at most 1% of the
+// comparisons. This 1% is divided among all values, and among the four times that `compare` may add
+// replications (Bonferroni). A value that looks over 5% worse leaves the gate undecided if its own
+// 99% bound agrees but the wider interval does not, because another seed might fail it. For an
+// error rate, a rise that noise could hide matters only above 0.1 percentage points.
+
 #include "sim/measure/comparison_gate.h"
 
 #include <algorithm>

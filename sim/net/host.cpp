@@ -275,6 +275,14 @@ Reply Host::failure_of(const Target& culprit, Status status, const TraceRef& tra
   return {.status = status, .inherited = true};
 }
 
+Reply Host::answer_with_error() {
+  constexpr std::uint16_t kTooManyRequests = 429;
+  NAPKIN_ASSERT(error_status != 0);
+  ++errors_answered_;
+  return {.status = error_status == kTooManyRequests ? Status::kRateLimited : Status::kUnavailable,
+          .http_status = error_status};
+}
+
 void Host::set_bandwidth(double bits_per_second) {
   options_.bandwidth_bps = bits_per_second;
   use_card();

@@ -305,6 +305,14 @@ class alignas(64) Host {
   /// Added to the latency of each message from or to this host: a slow link.
   Duration extra_latency{0};
 
+  /// The HTTP status with which its service answers each request at once; 0: it works.
+  std::uint16_t error_status = 0;
+
+  /// The answer with `error_status`.
+  [[nodiscard]] Reply answer_with_error();
+
+  [[nodiscard]] std::uint64_t errors_answered() const { return errors_answered_; }
+
   /// Significant digits of the latencies that its endpoints measure, 2 or 3. Two are the default:
   /// there is a histogram for each operation of each instance, and together they should fit a
   /// cache. Set it before the first request.
@@ -346,6 +354,7 @@ class alignas(64) Host {
   LocalClock clock_;
   std::vector<HostListener*> listeners_;
   std::vector<std::function<Task<void>()>> background_;
+  std::uint64_t errors_answered_ = 0;
   double speed_ = 1.0;
   double machine_speed_ = 1.0;
   double program_speed_ = 1.0;

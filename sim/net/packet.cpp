@@ -32,7 +32,8 @@ void Packet::Destination::inherit_failure(Host& caller, Reply& reply) const {
   if (TrafficBook* const book = caller.region().traffic()) {
     ++book->of(caller.owner(), called).failed;
   }
-  if (!std::exchange(reply.inherited, true)) {
+  if (!reply.inherited) {
+    reply.inherited = true;
     caller.blame(called, reply.status);
   }
 }

@@ -62,10 +62,11 @@ static_assert(sizeof(Request) == 64);
 struct Reply {
   Status status = Status::kOk;
   /// Of a failure: something that the server called has failed, not the server.
-  bool inherited = false;
+  bool inherited : 1 = false;
   /// Of a failure: the server has done nothing, because the request is for another server.
-  bool is_redirect = false;
-  bool was_forwarded = false;  ///< another server of the same component has made it
+  bool is_redirect : 1 = false;
+  bool was_forwarded : 1 = false;  ///< another server of the same component has made it
+  std::uint16_t http_status = 0;   ///< of a failure, if the scenario names it
   std::uint32_t bytes = 0;
   std::uint64_t value = 0;    ///< the value that was read or made: a message id, a count
   std::uint64_t version = 0;  ///< of the value, where the store keeps versions

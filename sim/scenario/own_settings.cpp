@@ -168,6 +168,10 @@ class SettingTranslator {
 
   [[nodiscard]] bool fits(const OwnSetting& setting, const std::string& product) const {
     const auto has = [this](std::string_view condition) {
+      if (condition.find(" = ") != std::string_view::npos) {
+        const auto entry = written_.find(std::string(take_until(condition, " = ")));
+        return entry != written_.end() && fits_any(entry->second.value, condition);
+      }
       const std::string name(take_until(condition, " > "));
       return condition.empty() ? written_.contains(name) || written_key(name)
                                : count_of(name) > std::stod(std::string(condition));

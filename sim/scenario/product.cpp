@@ -126,6 +126,7 @@ OwnSetting read_own_setting(const Node& item, std::string_view name) {
                 "aliases",
                 "formula",
                 "at_most",
+                "at_least",
                 "names",
                 "when",
                 "unless",
@@ -142,6 +143,7 @@ OwnSetting read_own_setting(const Node& item, std::string_view name) {
           .example = item.at("example").text(),
           .formula = item.at("formula").text(),
           .at_most = item.at("at_most").text(),
+          .at_least = item.at("at_least").text(),
           .names = item.at("names"),
           .when = item.at("when").text(),
           .unless = item.at("unless").text(),
@@ -156,8 +158,14 @@ void add_own_settings(const Node& root, Product& product) {
   for (const Node& name : root.at("not_modelled").items()) {
     product.settings.push_back({name.text()});
   }
-  for (const Node& name : root.at("harmless").items()) {
-    product.settings.push_back({.name = name.text(), .is_harmless = true});
+  for (const Node& item : root.at("harmless").items()) {
+    require_keys(item, product.name, {"names", "why"}, {"source"});
+    const std::string& source = item.at("source").text();
+    const std::string why =
+        item.at("why").text() + (source.empty() ? "" : " Source: " + source + ".");
+    for (const Node& name : item.at("names").items()) {
+      product.settings.push_back({.name = name.text(), .is_harmless = true, .why_harmless = why});
+    }
   }
 }
 
@@ -213,7 +221,8 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
                 "harmless",
                 "moves",
                 "lacks",
-                "checked_by"});
+                "checked_by",
+                "drilled"});
   if (const Node base = root.at("extends")) {
     add_product_file(files, base.text(), depth + 1, product);
   }
@@ -223,6 +232,7 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
   product.client = root.at("client") ? root.at("client").text() : product.client;
   product.is_in_memory = product.is_in_memory || root.at("in_memory").text() == "true";
   product.checked_by = root.at("checked_by").text();
+  product.drilled = collected(root.at("drilled").items(), &Node::text);
   product.images = collected(root.at("images").items(), &Node::text);
   product.synonyms = collected(root.at("synonyms").items(), &Node::text);
   product.structures = collected(root.at("structures").items(), &Node::text);

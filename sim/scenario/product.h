@@ -44,12 +44,14 @@ struct OwnSetting {
   std::string example{};
   std::string formula{};
   std::string at_most{};
+  std::string at_least{};
   Node names{};
   std::string when{};
   std::string unless{};
   bool has_words = false;
   bool is_implied = false;
-  bool is_harmless = false;  ///< napkin ignores it, and no verdict depends on it
+  bool is_harmless = false;    ///< napkin ignores it, and no verdict depends on it
+  std::string why_harmless{};  ///< with its source, if it has one
 };
 
 /// One way in which a product moves data.
@@ -118,6 +120,7 @@ struct Product {
   std::vector<std::string> images{};    ///< the beginnings of the names of its container images
   std::vector<std::string> synonyms{};  ///< other names, for help and hints
   std::string checked_by{};             ///< the measurements of its faults; empty: there are none
+  std::vector<std::string> drilled{};   ///< the settings that generated drills have varied
   ProductPrice priced_as{};
   std::vector<std::string> structures{};  ///< further kinds, which get only its fixed values
 };

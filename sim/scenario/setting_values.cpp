@@ -33,7 +33,7 @@ constexpr UnitSpellings kTimeSpellings[] = {{"us", "us micros microseconds"},
                                             {"h", "h hour hours"},
                                             {"d", "d day days"}};
 
-/// The files of Redis and NATS count kb, mb and gb in powers of 1024.
+/// The files of Redis, NATS and PostgreSQL count kb, mb and gb in powers of 1024.
 constexpr UnitSpellings kSizeSpellings[] = {
     {"B", "b"}, {"kB", "k"}, {"MB", "m"}, {"GB", "g"}, {"KiB", "kb"}, {"MiB", "mb"}, {"GiB", "gb"}};
 
@@ -112,7 +112,7 @@ Node meaning_of(const OwnSetting& setting, const Node& value) {
   return {};
 }
 
-/// The result of a formula and of `at_most`. A count is rounded down.
+/// The result of a formula within `at_most` and `at_least`. A count is rounded down.
 SettingValue calculated(const OwnSetting& setting,
                         const std::string& formula,
                         const Node& value,
@@ -127,10 +127,14 @@ SettingValue calculated(const OwnSetting& setting,
   const Parsed<Quantity> result = evaluate(formula, lookup);
   const Parsed<Quantity> most =
       evaluate(setting.at_most.empty() ? formula : setting.at_most, lookup);
-  if (!result || !most) {
+  const Parsed<Quantity> floor =
+      evaluate(setting.at_least.empty() ? formula : setting.at_least, lookup);
+  if (!result || !most || !floor) {
     return {.ignored = value.text()};
   }
-  Quantity least = most->value < result->value ? *most : *result;
+  Quantity least = most->value < result->value    ? *most
+                   : floor->value > result->value ? *floor
+                                                  : *result;
   if (setting.unit == "%" && least.kind == QuantityKind::kNumber) {
     least.kind = QuantityKind::kRatio;  // a formula returns a ratio as a plain number
   }
@@ -204,11 +208,20 @@ Node with_own_unit(const OwnSetting& setting, const Node& value) {
   }
   const bool is_time = static_cast<bool>(parse_quantity(
       setting.unit.empty() ? setting.example : "1" + setting.unit, QuantityKind::kDuration));
-  const std::string other = value.computed()      ? ""
-                            : is_time             ? respelled(text, kTimeSpellings)
-                            : setting.unit == "B" ? respelled(text, kSizeSpellings)
-                                                  : "";
+  const bool is_size = setting.unit == "B" || setting.unit == "MiB";
+  const std::string other = value.computed() ? ""
+                            : is_time        ? respelled(text, kTimeSpellings)
+                            : is_size        ? respelled(text, kSizeSpellings)
+                                             : "";
   return other.empty() ? value : Node::scalar(other, value.mark());
+}
+
+bool fits_any(const Node& value, std::string_view patterns) {
+  bool fits = false;
+  while (!patterns.empty() && !fits) {
+    fits = fits_pattern(take_until(patterns, " "), plain_word(value.text()));
+  }
+  return fits;
 }
 
 Node value_for_others(const OwnSetting& setting, const Node& value) {

@@ -27,6 +27,10 @@ struct SettingValue {
                                             const Node& value,
                                             const NameLookup& names);
 
+/// True if a written value fits one of the patterns, which spaces separate. They are those of
+/// `means`.
+[[nodiscard]] bool fits_any(const Node& value, std::string_view patterns);
+
 /// The words that it accepts, with commas; empty if it has none.
 [[nodiscard]] std::string words_of(const OwnSetting& setting);
 

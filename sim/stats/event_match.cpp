@@ -82,6 +82,9 @@ bool hits(const RunResult& result, const TimelineEvent& event, const VictimStop&
       fits = event.hosts.contains(stop.at.address) && stop.cause != TimeCause::kNetwork &&
              stop.cause != TimeCause::kDelay;
       break;
+    case Harm::kFails:
+      fits = has(stop.at) && (stop.failure == "unavailable" || stop.failure == "rate_limited");
+      break;
     case Harm::kDelays:
       fits = is_under_way && (crosses || has(stop.at) || has(stop.caller));
       break;

@@ -17,6 +17,7 @@ enum class Harm : std::uint8_t {
   kOther,
   kStops,      ///< they answer no one
   kSlows,      ///< their work takes longer
+  kFails,      ///< they answer with errors
   kDelays,     ///< their messages are late or lost
   kSeparates,  ///< some of them do not reach the others
   kRepairs,    ///< it ends an earlier fault

@@ -1,3 +1,12 @@
+// An entry of the timeline gets the doubt `idle_fault` if none of its events acted on anything, in
+// any replication. An event has not acted in these cases:
+// - kill, crash, pause: the hosts were already stopped, or had no message in the whole run.
+// - slow: the hosts used no CPU time meanwhile, or their speed stayed at 100%.
+// - slow_link, degrade, partition, isolate: no message used the hosts or the line meanwhile.
+// - step_clock, drift_clock: nothing on the hosts read the clock.
+// - restart, resume, heal: there was nothing to repair. After an earlier fault, that is only a
+//   note.
+
 #include "sim/timeline/watches.h"
 
 #include <algorithm>

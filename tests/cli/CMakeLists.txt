@@ -138,6 +138,12 @@ add_test(NAME Products.SetOrKeepEachDefault
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
 add_test(NAME Trust.FirstPredictionsStay
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME Drills.AreDrawnAndScoredByTheirRules
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/generated_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_sampled_test(Drills.ThatAgreedStillAgree
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/replayed_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME Products.GiveReasonsForWhatTheyIgnore
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/reasons.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WhyFindsTheWeakness
@@ -165,6 +171,8 @@ add_test(NAME Kinds.HaveTheUsualProtections
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Kinds.WarnOfTheirGaps
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
+add_test(NAME Products.RecoverAsTheRealOnes
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/recoveries.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.HaveTheirLimits
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/limits.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Products.AgreeWithDrillsAndManuals

@@ -19,7 +19,7 @@ struct Backend {
   std::int64_t smooth_weight = 0;  ///< state of smooth weighted round robin
   double latency_ns = 0.0;         ///< state of least latency: moving average at latency_at
   Time latency_at = Time::min();
-  std::uint64_t state = 0;  ///< for a policy from outside the library
+  std::uint64_t state = 0;  ///< for any other policy, also one from outside the library
 
   [[nodiscard]] bool is_eligible() const { return available && weight > 0; }
 };

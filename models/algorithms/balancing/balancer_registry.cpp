@@ -3,6 +3,7 @@
 #include "models/algorithms/balancing/consistent_choice.h"
 #include "models/algorithms/balancing/least_loaded.h"
 #include "models/algorithms/balancing/maglev_choice.h"
+#include "models/algorithms/balancing/point_ring.h"
 #include "models/algorithms/balancing/random_choice.h"
 #include "models/algorithms/balancing/round_robin.h"
 #include "models/algorithms/base/registry.h"
@@ -21,6 +22,11 @@ Made make() {
 template <class Policy>
 Made make_with_defaults() {
   return std::make_unique<Policy>(typename Policy::Options{});
+}
+
+template <std::size_t kDraws>
+Made make_ring() {
+  return std::make_unique<PointRing>(PointRing::Options{.draws = kDraws});
 }
 
 Made make_bounded_choice() {
@@ -44,11 +50,16 @@ Registry<BalancerRegistration::Maker, BalancerTraits>& known_balancers() {
           {"consistent_hash", make_with_defaults<ConsistentChoice>, kByKey},
           {"ip_hash", make<HashChoice>, {.is_fair = true, .affinity = Affinity::kUser}},
           {"least_connections", make<LeastConnections>, kEven},
+          {"least_connections_in_turn", make<LeastConnectionsInTurn>, kEven},
           {"least_latency", make_with_defaults<LeastLatency>, kEven},
           {"maglev", make_with_defaults<MaglevChoice>, kByKey},
           {"power_of_two_choices", make_with_defaults<PowerOfChoices>, kEven},
           {"power_of_two_choices_latency", make_choices_by_latency, kEven},
           {"random", make<RandomChoice>, kEven},
+          {"ring_hash", make_ring<0>, {.affinity = Affinity::kKey, .has_fixed_shares = true}},
+          {"ring_ip_hash", make_ring<0>, {.affinity = Affinity::kUser, .has_fixed_shares = true}},
+          {"ring_random", make_ring<1>, {.has_fixed_shares = true}},
+          {"ring_two_choices", make_ring<2>, {.has_fixed_shares = true}},
           {"round_robin", make<RoundRobin>, {.is_fair = true, .turns = Turns::kEqual}},
           {"smooth_weighted_round_robin",
            make<SmoothWeightedRoundRobin>,

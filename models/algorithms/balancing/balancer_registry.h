@@ -17,12 +17,12 @@ struct BalancerTraits {
   bool is_fair = false;  ///< equal servers get equal shares in the long run, at any time
   Affinity affinity = Affinity::kNone;  ///< the hash of which field keeps calls at one server
   Turns turns = Turns::kNone;           ///< it goes round the servers; kEqual ignores the weights
+  bool has_fixed_shares = false;  ///< equal servers get unequal shares, which time does not change
 };
 
-/// The names that make_balancer knows, sorted: bounded_loads, consistent_hash, ip_hash,
-/// least_connections, least_latency, power_of_two_choices, power_of_two_choices_latency, random,
-/// round_robin, smooth_weighted_round_robin, url_hash. The two hash policies are identical; the
-/// caller chooses what to hash.
+/// The names that make_balancer knows, sorted, such as least_connections and round_robin. ip_hash
+/// and url_hash are identical, and so are ring_ip_hash and ring_hash; the caller chooses what to
+/// hash.
 [[nodiscard]] std::span<const std::string_view> balancer_names();
 
 /// A balancer with its default options. Throws std::invalid_argument for an unknown name.

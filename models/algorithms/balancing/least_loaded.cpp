@@ -24,6 +24,26 @@ std::optional<std::size_t> LeastConnections::pick(std::span<Backend> backends, c
   return choose_least(backends, call.random, weighted_in_flight);
 }
 
+std::optional<std::size_t> LeastConnectionsInTurn::pick(std::span<Backend> backends,
+                                                        const Call& /*call*/) {
+  const auto load = [](const Backend& one) {
+    return WeightedInFlight{one.in_flight == 0 ? 0 : one.in_flight + std::uint64_t{1}, one.weight};
+  };
+  const auto comes_first = [&load](const Backend& a, const Backend& b) {
+    return load(a) < load(b) || (!(load(b) < load(a)) && a.state < b.state);
+  };
+  std::optional<std::size_t> best;
+  for (std::size_t index = 0; index < backends.size(); ++index) {
+    if (backends[index].is_eligible() && (!best || comes_first(backends[index], backends[*best]))) {
+      best = index;
+    }
+  }
+  if (best) {
+    backends[*best].state = ++changes_;
+  }
+  return best;
+}
+
 PeakLatency::PeakLatency(Duration decay) : decay_ns_(static_cast<double>(decay.count())) {
   require(decay > 0ns, "decay must be positive");
 }

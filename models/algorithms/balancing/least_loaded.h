@@ -26,6 +26,24 @@ class LeastConnections final : public Balancer {
                                                 const Call& call) override;
 };
 
+/// Like LeastConnections, but idle servers take turns whatever their weights, and the load of a
+/// busy one includes the new call. Of equal servers, the one that has been so for longest wins.
+///
+/// So weights hardly matter at a low load. O(n). Source: the behaviour of HAProxy 2.6 with `balance
+/// leastconn`.
+class LeastConnectionsInTurn final : public Balancer {
+ public:
+  [[nodiscard]] std::optional<std::size_t> pick(std::span<Backend> backends,
+                                                const Call& call) override;
+
+ private:
+  void learn(Backend& backend, Time /*now*/, Duration /*latency*/) override {
+    backend.state = ++changes_;
+  }
+
+  std::uint64_t changes_ = 0;  // Backend::state has the number of the last one of its load
+};
+
 /// A moving average of a server's latency that rises immediately after a slow reply and falls
 /// slowly, with time constant `decay`.
 ///

@@ -176,8 +176,22 @@ void CacheMemory::put(std::uint64_t key, const CachedObject& object, Time expire
   if (first_) [[unlikely]] {
     first_->take(key, 0);
   }
-  const std::uint32_t bytes = object.reply.bytes > 0 ? object.reply.bytes : kUsualObjectBytes;
-  objects_->put(key, object, {.size = keys_.memory ? bytes : 1U, .expires_at = expires_at});
+  objects_->put(key, object, {.size = size_of(object), .expires_at = expires_at});
+}
+
+std::uint32_t CacheMemory::size_of(const CachedObject& object) const {
+  return !keys_.memory ? 1U : object.reply.bytes > 0 ? object.reply.bytes : kUsualObjectBytes;
+}
+
+bool CacheMemory::has_room_for(std::uint64_t key, const CachedObject& object, Time now) {
+  constexpr std::size_t kLookedAt = 200;  // as a server that samples the keys with a time to live
+  const CachedObject* const old = get(key, now);
+  const std::int64_t more = std::int64_t{size_of(object)} - (old == nullptr ? 0 : size_of(*old));
+  const auto fits = [&] {
+    const CacheCounts held = counts();
+    return held.stored.value_or(held.objects) + more <= keys_.memory.value_or(keys_.capacity);
+  };
+  return fits() || (objects_->remove_expired(now, kLookedAt) > 0 && fits());
 }
 
 /// The first objects are older than all others, so an eviction shows that none of them is left.

@@ -79,6 +79,9 @@ class CacheMemory {
   /// The share of its capacity that the objects take which were stored or read in this run.
   [[nodiscard]] double used_share() const;
 
+  /// True if the object fits without an eviction. Removes some expired objects to make room.
+  [[nodiscard]] bool has_room_for(std::uint64_t key, const CachedObject& object, Time now);
+
   void erase(std::uint64_t key);
 
   void clear();
@@ -93,6 +96,7 @@ class CacheMemory {
  private:
   using Objects = algorithms::Cache<CachedObject>;
 
+  [[nodiscard]] std::uint32_t size_of(const CachedObject& object) const;
   void drop_first();
 
   const CacheMemoryKeys& keys_;

@@ -84,7 +84,8 @@ FleetClient::FleetClient(const Setup& setup, const Balancing& balancing)
       weights_(balancing.weights),
       fail_open_below_(balancing.fail_open_below),
       load_max_(balancing.load_max),
-      backups_(balancing.backups) {}
+      backups_(balancing.backups),
+      spills_to_backups_(balancing.spills_to_backups) {}
 
 FleetClient::~FleetClient() = default;
 
@@ -202,6 +203,7 @@ void FleetClient::update_rotation(Time now) {
     backends_[index].available = is_in_use_[index] && !is_left_out;
   }
   available_ = fails_open ? in_use_ : tries_ejected_ ? checked : healthy;
+  spare_.clear();
   if (backups_ > 0 && !tries_ejected_) [[unlikely]] {
     hold_back_backups();
   }
@@ -214,7 +216,11 @@ void FleetClient::hold_back_backups() {
       static_cast<std::size_t>(std::ranges::count(backups, true, &algorithms::Backend::available));
   if (ready < available_) {
     available_ -= ready;
-    std::ranges::for_each(backups, [](algorithms::Backend& one) { one.available = false; });
+    for (std::size_t index = first.size() - backups.size(); index < first.size(); ++index) {
+      if (std::exchange(backends_[index].available, false) && spills_to_backups_) {
+        spare_.push_back(index);
+      }
+    }
   }
 }
 
@@ -275,7 +281,7 @@ Endpoint* FleetClient::choose_untried(const Request& request, std::span<Endpoint
       hidden.push_back(instance->index());
     }
   }
-  Endpoint* const chosen = pick(request, time);
+  Endpoint* const chosen = pick(request, time, tried);
   for (const std::size_t index : hidden) {
     backends_[index].available = true;
   }
@@ -287,8 +293,29 @@ Endpoint* FleetClient::choose_again(Endpoint& instance) {
   return &instance;
 }
 
-/// Chooses among the available backends that have room.
-Endpoint* FleetClient::pick(const Request& request, Time now) {
+bool FleetClient::has_untried(std::span<Endpoint* const> tried) const {
+  const auto is_available = [this](const Endpoint* one) {
+    return backends_[one->index()].available;
+  };
+  return std::cmp_greater(available_, std::ranges::count_if(tried, is_available));
+}
+
+/// Requires: the backends of `tried` are not available.
+Endpoint* FleetClient::pick(const Request& request, Time now, std::span<Endpoint* const> tried) {
+  Endpoint* chosen = pick_with_room(request, now);
+  if (chosen == nullptr && !spare_.empty()) [[unlikely]] {
+    for (const std::size_t index : spare_) {
+      backends_[index].available = std::ranges::count(tried, index, &Endpoint::index) == 0;
+    }
+    chosen = pick_with_room(request, now);
+    for (const std::size_t index : spare_) {
+      backends_[index].available = false;
+    }
+  }
+  return chosen;
+}
+
+Endpoint* FleetClient::pick_with_room(const Request& request, Time now) {
   if (load_max_ == 0) [[likely]] {
     return pick_any(request, now);
   }

@@ -23,6 +23,7 @@ class FleetClient : public Client {
     std::uint32_t load_max = 0;  ///< an instance with so many requests gets no more; 0: no limit
     std::size_t backups =
         0;  ///< the last of the first instances; they wait until all others are out
+    bool spills_to_backups = false;  ///< they also get a request that no other instance can take
   };
 
   FleetClient(const Setup& setup, const Balancing& balancing);
@@ -41,6 +42,16 @@ class FleetClient : public Client {
   Endpoint* choose_untried(const Request& request, std::span<Endpoint* const> tried);
   /// Chooses `instance`, also if it is ejected.
   Endpoint* choose_again(Endpoint& instance);
+
+  /// Undoes a choice before anything was sent.
+  void take_back(const Endpoint& instance) { release(instance, std::nullopt); }
+
+  /// True if an instance in its rotation is not among `tried`. It may be full.
+  [[nodiscard]] bool has_untried(std::span<Endpoint* const> tried) const;
+
+  [[nodiscard]] std::uint32_t in_flight(const Endpoint& instance) const {
+    return backends_[instance.index()].in_flight;
+  }
 
  protected:
   void release(const Endpoint& chosen, std::optional<Duration> latency) final;
@@ -66,7 +77,8 @@ class FleetClient : public Client {
   void update_rotation(Time now);
   void take_own_turn();
   void hold_back_backups();
-  Endpoint* pick(const Request& request, Time now);
+  Endpoint* pick(const Request& request, Time now, std::span<Endpoint* const> tried = {});
+  Endpoint* pick_with_room(const Request& request, Time now);
   Endpoint* pick_any(const Request& request, Time now);
   void mark_unready(const Request& request);
 
@@ -87,6 +99,8 @@ class FleetClient : public Client {
   double fail_open_below_;
   std::uint32_t load_max_;
   std::size_t backups_;
+  bool spills_to_backups_;
+  std::vector<std::size_t> spare_;  // the backups that it holds back, if it spills to them
   std::size_t first_instances_ = component().endpoints().size();
   Time renewed_{0};               // the list, at the start or after a failure
   bool is_independent_ = false;   // it stands for users who do not know of each other

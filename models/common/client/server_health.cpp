@@ -15,6 +15,17 @@ Value<std::vector<Status>> failures_value() {
                                                  {"rate_limited", Status::kRateLimited}}));
 }
 
+Value<std::int64_t> status_value() {
+  return values::count<std::int64_t>().at_least("400").at_most("599");
+}
+
+bool counts_status(const HttpStatuses& statuses, const Reply& reply) {
+  constexpr std::uint16_t kFirstOfServer = 500;
+  return reply.status != Status::kUnavailable || reply.http_status == 0 ||
+         (statuses.empty() ? reply.http_status >= kFirstOfServer
+                           : std::ranges::count(statuses, reply.http_status) > 0);
+}
+
 void declare(Declaration<EjectKeys>& keys) {
   keys.about("How failed requests eject an instance for the time eject_for");
   keys.key("after", &EjectKeys::after, failures_value())
@@ -23,6 +34,11 @@ void declare(Declaration<EjectKeys>& keys) {
       .help("failures that count; time_out is the balancer's own timeout")
       .setting()
       .role(KeyRole::kCountedFailures);
+  keys.list_of("statuses", &EjectKeys::statuses, status_value())
+      .help(
+          "only these HTTP statuses of the verb fail count, and only if the request is then "
+          "retried; a failure without a status always counts; default: all from 500 on")
+      .design();
   keys.count("failures", &EjectKeys::failures)
       .at_least(1)
       .at_most(1000000)

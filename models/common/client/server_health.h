@@ -19,6 +19,14 @@ namespace napkin::components {
 /// A list of the failures that a rule applies to, by their names in results.
 [[nodiscard]] Value<std::vector<Status>> failures_value();
 
+/// The HTTP statuses that a rule counts as `unavailable`. Empty: those from 500 on.
+using HttpStatuses = std::vector<std::int64_t>;
+
+[[nodiscard]] Value<std::int64_t> status_value();
+
+/// False if the reply names a server's error that is not among `statuses`.
+[[nodiscard]] bool counts_status(const HttpStatuses& statuses, const Reply& reply);
+
 /// `eject` of a balancer: how failed requests eject an instance.
 struct EjectKeys {
   enum class Rounding : std::uint8_t { kUp, kDown, kDownToOne };
@@ -26,6 +34,7 @@ struct EjectKeys {
   enum class Count : std::uint8_t { kInARow, kRecent };
 
   std::vector<Status> after{Status::kRefused, Status::kReset};
+  HttpStatuses statuses{};
   std::int64_t failures = 1;
   Count count = Count::kInARow;
   bool trial = false;

@@ -187,12 +187,28 @@ Task<void> PrimaryElections::watch() {
       if (rules_.needs_all_shards && is_silent(shard)) {
         mark_down(number, true);
       }
+      count_pause(shard);
       if (!shard.elects && needs_election(shard)) {
         begin_election(number);
       } else if (shard.addresses->candidates != ~0U) {
         note_no_candidate(number);
       }
     }
+  }
+}
+
+/// An attempt fails if no member has reported for some seconds. A shorter silence only delays it.
+void PrimaryElections::count_pause(Shard& shard) const {
+  constexpr Duration kSilentFor = 5s;
+  if (rules_.pause == Duration::zero() || !is_silent(shard)) {
+    shard.paused_steps = 0;
+    return;
+  }
+  shard.paused_steps = std::max<std::int64_t>(shard.paused_steps - 1, 0);
+  const std::int64_t steps =
+      std::clamp<std::int64_t>(kSilentFor / times_.step, 1, HeartbeatTimes::kPerFailOver);
+  if (shard.paused_steps == 0 && !has_candidate(shard) && std::ranges::min(shard.silence) > steps) {
+    shard.paused_steps = rules_.pause / times_.step;
   }
 }
 
@@ -219,7 +235,8 @@ bool PrimaryElections::needs_election(const Shard& shard) const {
   const bool is_vacant = primary == Leadership::kNone ||
                          (shard.has_reports && shard.addresses->is_gone(primary)) ||
                          shard.successor != Leadership::kNone;
-  return (is_vacant || shard.has_lost_log || (rules_.replaces_silent && is_silent(shard))) &&
+  return (is_vacant || shard.has_lost_log ||
+          (rules_.replaces_silent && is_silent(shard) && shard.paused_steps == 0)) &&
          has_candidate(shard);
 }
 

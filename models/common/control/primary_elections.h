@@ -43,6 +43,7 @@ class PrimaryElections final : public ControlTopic {
     bool needs_all_shards = false;  ///< members learn whether each shard has a primary
     Duration round_trip{0};         ///< the longest one between the regions of the store
     bool is_forced = false;         ///< A named successor is promoted even if it lacks records.
+    Duration pause{0};              ///< after an attempt that has found all replicas silent
   };
 
   /// `record` has a place for each of the `shards`. Both must outlive it.
@@ -70,6 +71,7 @@ class PrimaryElections final : public ControlTopic {
     std::uint32_t successor = Leadership::kNone;  // that the primary has named
     bool has_reports = false;  // never with Raft, whose members elect their primary themselves
     bool elects = false;
+    std::int64_t paused_steps = 0;  // until the next attempt to replace a silent primary
     std::uint32_t last_primary = 0;
     bool is_down = false;          // the primary was silent, and no primary has been ready since
     bool lacks_candidate = false;  // for reports: only members that must not be promoted report
@@ -91,6 +93,7 @@ class PrimaryElections final : public ControlTopic {
   [[nodiscard]] bool has_candidate(const Shard& shard) const;
   [[nodiscard]] std::vector<std::uint32_t> voters() const;
   [[nodiscard]] bool lacks_votes();
+  void count_pause(Shard& shard) const;
   void note_no_candidate(std::size_t number);
   void mark_down(std::size_t number, bool is_down);
   void begin_election(std::size_t number);

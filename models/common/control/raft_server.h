@@ -62,6 +62,9 @@ class RaftServer final : private HostListener {
     /// The size of the data in an entry, for the network and the disk.
     [[nodiscard]] virtual std::uint64_t bytes_of(const Content& /*entry*/) const { return 0; }
 
+    /// True if a server with this number of entries gets neither further ones nor an image.
+    [[nodiscard]] virtual bool is_too_far_behind(std::uint64_t /*entries*/) const { return false; }
+
     /// The bytes that bring a server with this number of entries to the state of an image.
     [[nodiscard]] virtual std::uint64_t bytes_to_restore(const Content& /*image*/,
                                                          std::uint64_t /*entries*/) const {
@@ -183,10 +186,12 @@ class RaftServer final : private HostListener {
     std::uint64_t entries = 0;                   // that it has, by its last answer
     std::optional<Time> heard_at;                // while there was no leader
     std::list<Raft::Message> in_turn;            // wait for the bytes of earlier ones
+    bool began_empty = false;                    // and has not caught up yet
     bool gets_state = false;                     // an image or the first state is on its way
     std::optional<algorithms::NodeId> prepared;  // a candidate that has got the first state
   };
 
+  [[nodiscard]] bool leaves_behind(const Raft::Message& message);
   void begin(Time start);
   void take_first_votes();
   [[nodiscard]] Task<void> keep_time();

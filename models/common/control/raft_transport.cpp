@@ -55,11 +55,29 @@ void RaftServer::post_message(const Raft::Message& message, std::uint64_t bytes)
         .content = Content::of(message)});
 }
 
+/// True if the message has data for a follower that is too far behind to get any. One that began
+/// without entries gets all that it needs to catch up.
+bool RaftServer::leaves_behind(const Raft::Message& message) {
+  const auto* const append = std::get_if<EntriesRequest>(&message.body);
+  if (append == nullptr ? !std::holds_alternative<ImageRequest>(message.body)
+                        : append->entries.empty()) {
+    return false;
+  }
+  Peer& peer = peer_of(message.to);
+  const std::uint64_t entries = append == nullptr ? peer.entries : append->previous_index;
+  const bool is_stale = entries > 0 && machine_.is_too_far_behind(entries);
+  peer.began_empty = entries == 0 || (peer.began_empty && is_stale);
+  return is_stale && !peer.began_empty;
+}
+
 /// A follower that keeps up gets its entries one by one, and needs no stream.
 void RaftServer::send(const Raft::Messages& messages) {
   std::uint64_t bulk = 0;
   for (const Raft::Message& message : messages) {
     Peer& peer = peer_of(message.to);
+    if (leaves_behind(message)) [[unlikely]] {
+      continue;
+    }
     const std::uint64_t bytes = bytes_of(message);
     const auto* const append = std::get_if<EntriesRequest>(&message.body);
     const auto is_too_much = [&] {

@@ -1,3 +1,11 @@
+// What an order waits for:
+// - A new replica, or the removal of a dead one, waits for nothing.
+// - A switchover waits for the earlier switchovers and rolls of its group, and for a successor that
+//   has caught up.
+// - A roll waits in the same way. Before each restart, all members of its group must be up, and by
+//   default have caught up.
+// - The removal of a live replica waits for the members that join, restart or catch up.
+
 #include "models/common/members/store_operator.h"
 
 #include <algorithm>

@@ -271,6 +271,13 @@ std::uint64_t RaftMember::bytes_of(const Content& entry) const {
              : entry.as<structures::Command>().bytes - kLeastRecordBytes;
 }
 
+bool RaftMember::is_too_far_behind(std::uint64_t entries) const {
+  const ReplicationKeys& keys = rules_.replication;
+  return !keys.resyncs && entries < log_.end.records &&
+         (!fits_log_size(log_, {entries}) ||
+          (keys.log_length && std::cmp_greater(log_.end.records - entries, *keys.log_length)));
+}
+
 /// Without `log_length`, and within `log_size`, the image stands for the entries that the server
 /// lacks. A server without any has the first state already.
 std::uint64_t RaftMember::bytes_to_restore(const Content& image, std::uint64_t entries) const {

@@ -137,6 +137,7 @@ class RaftMember final : public StoreMember,
   void restore(const Content& image) override;
   void lead() override;
   [[nodiscard]] std::uint64_t bytes_of(const Content& entry) const override;
+  [[nodiscard]] bool is_too_far_behind(std::uint64_t entries) const override;
   [[nodiscard]] std::uint64_t bytes_to_restore(const Content& image,
                                                std::uint64_t entries) const override;
 

@@ -258,8 +258,56 @@ void declare_planned_changes(Declaration<ReplicationKeys>& keys) {
       .help("true: writes do not wait for a replica that a roll has stopped")
       .setting()
       .ranked("true false", "a write may have no second copy during a roll");
+  keys.duration("silent_timeout", &Keys::silent_timeout)
+      .otherwise("0s")
+      .acts_with("replication", {"semi_sync"})
+      .acts_unless("acknowledge_timeout", {"never"})
+      .help("a longer acknowledge_timeout for a replica that is silent, and refuses no connection")
+      .setting()
+      .less("fault timeouts", "a write may have no second copy");
+  keys.duration("fail_over_pause", &Keys::fail_over_pause)
+      .otherwise("0s")
+      .acts_unless("replicas", {"1"})
+      .acts_unless("replication", {"raft"})
+      .help(
+          "if all replicas are silent when a failover is due, the next attempt waits for this time")
+      .setting()
+      .less("fault", "attempts may overlap");
   keys.included("switchover").acts_unless("replicas", {"1"}).acts_unless("replication", {"raft"});
   keys.included("releases_standby").acts_unless("replicas", {"1"});
+}
+
+void declare_need_of_copy(Declaration<ReplicationKeys>& keys) {
+  using Keys = ReplicationKeys;
+  keys.boolean("resumes", &Keys::resumes)
+      .otherwise("true")
+      .acts_unless("replicas", {"1"})
+      .acts_unless("replication", {"raft"})
+      .help(
+          "false: a restarted server has lost its place in the log, so a replica needs a copy of "
+          "all data after its own restart or that of its primary")
+      .design();
+  keys.boolean("resyncs", &Keys::resyncs)
+      .otherwise("true")
+      .acts_unless("replicas", {"1"})
+      .help(
+          "false: a replica that lacks more than the log keeps gets no copy, and stays behind "
+          "until it is replaced or loses its disk")
+      .design();
+  keys.duration("reconnect_every", &Keys::reconnect_every)
+      .otherwise("0s")
+      .acts_unless("replicas", {"1"})
+      .acts_unless("replication", {"raft"})
+      .help("replicas try to reach a primary that has crashed only at this interval; 0s: at once")
+      .setting()
+      .less("fault");
+  keys.duration("disconnect_after", &Keys::disconnect_after)
+      .otherwise("0s")
+      .acts_unless("replicas", {"1"})
+      .acts_unless("replication", {"raft"})
+      .help("a silent replica stays connected for this time, and catches up whatever the log keeps")
+      .setting()
+      .more("fault", "the primary holds more changes in memory");
 }
 
 void declare_catching_up(Declaration<ReplicationKeys>& keys) {
@@ -299,6 +347,7 @@ void declare_catching_up(Declaration<ReplicationKeys>& keys) {
           "false: a server with changes that the new primary lacks cannot undo them, and gets a "
           "copy of all data")
       .setting();
+  declare_need_of_copy(keys);
   keys.duration("copy_after", &Keys::copy_after)
       .otherwise("0s")
       .acts_unless("replicas", {"1"})

@@ -20,12 +20,20 @@ struct ReplicationKeys {
   std::optional<algorithms::ReplicationMode> replication =
       algorithms::ReplicationMode::kAsynchronous;
   std::int64_t acknowledgements = 1;
-  Duration acknowledge_timeout{0};           ///< kNever: a write waits forever
+  Duration acknowledge_timeout{0};  ///< kNever: a write waits forever
+  Duration silent_timeout{
+      0};  ///< It replaces a shorter `acknowledge_timeout` while no replica refuses.
+  Duration fail_over_pause{0};               ///< after an attempt that has found no replica
   Duration fail_over_after{0};               ///< kNever: no replica is promoted
   std::optional<std::int64_t> log_length{};  ///< applied records that a member keeps for the others
   std::optional<std::int64_t> log_size{};    ///< the same limit in bytes
   std::optional<Duration> log_time{};        ///< Younger records stay, whatever these limits say.
   bool rewinds = true;  ///< If false, a member with records that its primary lacks needs all data.
+  bool resumes =
+      true;  ///< If false, a restart of a replica or its primary needs a copy of all data.
+  bool resyncs = true;  ///< If false, a replica that lacks more than the log keeps stays behind.
+  Duration disconnect_after{0};  ///< Until then, a silent replica needs no log to catch up.
+  Duration reconnect_every{0};   ///< of the replicas of a primary that has crashed
   Duration copy_after{0};
   std::int64_t in_sync_min = 1;  ///< copies, including the primary
   Duration lag_max{0};

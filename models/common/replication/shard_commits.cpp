@@ -1,7 +1,8 @@
 // The wait of a write for the replicas of its primary.
 //
-// Invariant: a dead replica and a silent one delay a write alike. Only `acknowledge_timeout` or an
-// election lowers the number of acknowledgements that a write needs.
+// Invariant: only a timeout or an election lowers the number of acknowledgements that a write
+// needs. A dead replica and a silent one delay a write alike, unless `silent_timeout` says
+// otherwise.
 #include <algorithm>
 #include <bit>
 #include <memory>
@@ -69,18 +70,27 @@ Task<void> ShardMember::replicate(Position position, std::uint32_t bytes) {
   learn(*copies, term);
   const auto waits = [&] {
     return leads_in(term) && shipping_->committed(log_.durable) < position &&
-           host().kernel().now() < deadline;
+           host().kernel().now() < end_of_wait(now);
   };
   if (waits() && copies->successes() < needed && copies->under_way() > 0) {
     host().tasks().start(await_late_answers(std::move(copies), needed, record.deadline));
   }
   while (waits()) {
-    co_await released.wait(host().tasks(), deadline);
+    co_await released.wait(host().tasks(),
+                           host().kernel().now() < deadline ? deadline : end_of_wait(now));
   }
   const auto own = std::ranges::find(commits_, &released, &WaitingCommit::released);
   if (own != commits_.end()) {
     commits_.erase(own);
   }
+}
+
+Time ShardMember::end_of_wait(Time since) const {
+  const ReplicationKeys& keys = rules_.replication;
+  const Duration most = (refusing_ & awaited_) != 0
+                            ? keys.acknowledge_timeout
+                            : std::max(keys.acknowledge_timeout, keys.silent_timeout);
+  return most == kNever ? kTimeMax : add_checked(since, most);
 }
 
 Task<void> ShardMember::await_late_answers(std::unique_ptr<Gather> copies,
@@ -124,6 +134,9 @@ void ShardMember::learn(Member replica, const Reply& reply) {
   if (addresses_.is_gone(replica)) [[unlikely]] {
     return;
   }
+  refusing_ = is_down      ? refusing_ | 1U << replica
+              : reply.ok() ? refusing_ & ~(1U << replica)
+                           : refusing_;
   if (is_down || reply.status == Status::kConflict) {
     in_sync_until_[replica] = Time{0};
   }

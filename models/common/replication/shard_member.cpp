@@ -80,7 +80,10 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
     return Reply{};
   }
   if (request.operation == join_) {
-    return join(request.content.as<LogHistory>());
+    Reply reply = join(request.content.as<LogHistory>());
+    reply.content = has_restarted_ ? Content::of(Restarted{}) : Content();
+    has_restarted_ &= !(reply.ok() && rules_.replication.resumes);
+    return reply;
   }
   if (request.operation == lead_) {
     return is_blocked() ? std::nullopt : std::optional(obey(request));
@@ -215,7 +218,9 @@ Task<Reply> ShardMember::store(const Request& request) {
 /// with the last common record. Without its data, the reply is "unavailable".
 Reply ShardMember::join(const LogHistory& history) {
   follow({.term = history.term});
-  if (history.term != term_ || !takes_part()) {
+  starts_as_primary_ &= !rules_.replication.fencing &&
+                        host().kernel().now() - started_at_ < rules_.replication.step_down_after;
+  if (history.term != term_ || !takes_part() || starts_as_primary_) {
     return refusal();
   }
   if (lacks_data_) {
@@ -251,6 +256,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
   if (copy.term != term_ || !takes_part()) {
     co_return refusal();
   }
+  has_restarted_ = false;
   if (joined_ != copy.term || log_.end < copy.log.applied) {  // else it is a repetition
     const std::int64_t before = backlog();
     replays_ = joined_ == copy.term ? static_cast<std::uint64_t>(before) : 0;
@@ -346,8 +352,10 @@ void ShardMember::host_crashed(DiskFate disk) {
     observer_.cut(addresses_.shard, term_, log_.end);
     observer_.lost_primary(shard(), host().kernel().now());
   }
+  starts_as_primary_ |= is_primary_;
   resign();
   crashed_at_ = host().kernel().now();
+  has_restarted_ = true;
   lacks_shard_ = false;
   const bool is_lost = disk == DiskFate::kLost || !rules_.persists;
   if (is_lost) {

@@ -96,6 +96,9 @@ class ShardMember final : public StoreMember, private HostListener {
     Signal* released = nullptr;
   };
 
+  /// The content of an answer to `join` from a member whose process has started anew.
+  struct Restarted {};
+
   // Its role, see shard_role.cpp.
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<void> send_heartbeat(Endpoint& control);
@@ -158,7 +161,9 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Task<void> connect(Member replica);
   /// True if it still keeps all records after `from`.
   [[nodiscard]] bool reaches_back_to(Position from) const;
-  [[nodiscard]] Task<Reply> send_state(Endpoint& replica, Reply joined);
+  /// True if the replica can go on from the place that its answer to `join` names.
+  [[nodiscard]] bool can_resume(Member replica, const Reply& joined) const;
+  [[nodiscard]] Task<Reply> send_state(Endpoint& replica, Reply joined, bool resumes);
   [[nodiscard]] Task<Reply> catch_up(Endpoint& replica, Reply progress, std::uint64_t& sent);
   [[nodiscard]] Task<void> repeat(Member replica, std::uint64_t bytes);
   [[nodiscard]] Task<Reply> hand_over_state(Endpoint& receiver, std::uint64_t replays);
@@ -184,6 +189,7 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Task<void> await_late_answers(std::unique_ptr<Gather> copies,
                                               std::size_t needed,
                                               Time deadline);
+  [[nodiscard]] Time end_of_wait(Time since) const;
   [[nodiscard]] bool commit(Position position);
   void learn(const Gather& copies, std::uint64_t term);
   void learn(Member replica, const Reply& reply);
@@ -253,8 +259,14 @@ class ShardMember final : public StoreMember, private HostListener {
   std::uint32_t behind_ = 0;  // bit n: replica n has its data, and catches up
   /// By replica: it counts for `in_sync_min` until then.
   std::array<Time, ShardAddresses::kNumbersMax> in_sync_until_{};
-  bool has_refused_ = false;     // since its last accepted write
-  std::deque<Time> written_at_;  // of the last records, which some replica has not applied
+  /// By replica: its connection has been silent, and ends then.
+  std::array<Time, ShardAddresses::kNumbersMax> buffers_until_{};
+  std::uint32_t refusing_ = 0;   // bit n: replica n has refused its last message
+  std::uint32_t strangers_ = 0;  // bit n: replica n has followed an earlier process of this primary
+  bool starts_as_primary_ = false;  // it has crashed in that role, and nobody has told it otherwise
+  bool has_restarted_ = false;      // and has not followed a primary since
+  bool has_refused_ = false;        // since its last accepted write
+  std::deque<Time> written_at_;     // of the last records, which some replica has not applied
   BulkReceipt receipt_;
   bool applying_ = false;
   bool restores_ = false;     // a backup replaces its data

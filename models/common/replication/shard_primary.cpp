@@ -35,6 +35,9 @@ void ShardMember::lead(std::uint32_t members) {
   const ReplicationKeys& keys = rules_.replication;
   is_primary_ = true;
   const bool is_promoted = std::exchange(last_primary_, number_) != number_;
+  strangers_ = std::exchange(has_restarted_, false) && !is_promoted ? ~0U : 0;
+  starts_as_primary_ = false;
+  buffers_until_.fill(Time{0});
   if (!is_promoted && crashed_at_ >= Time{0} && log_.durable.records > 0) {
     note_path(host(), "led_after_restart");
   }

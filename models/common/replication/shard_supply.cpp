@@ -20,6 +20,8 @@ constexpr Duration kRepeatAfter = 200ms;
 /// A lost message at the end of a long transfer must not waste it.
 constexpr int kHandOversMax = 5;
 
+constexpr std::uint64_t kSocketBytes = std::uint64_t{4} << 20U;
+constexpr std::uint64_t kLargeBufferBytes = std::uint64_t{256} << 20U;
 constexpr std::uint64_t kLongCatchUpBytes = std::uint64_t{1} << 30U;
 
 }  // namespace
@@ -46,6 +48,12 @@ Task<void> ShardMember::supply(Member replica) {
   if (is_planned_term_ && rules_.replication.forces_switch_over) {
     co_await host().sleep(std::max(opens_at_ - host().kernel().now(), Duration{0}));
   }
+  if (const Duration every = rules_.replication.reconnect_every;
+      every > 0s && ((strangers_ >> replica) & 1U) != 0) {
+    const Time now = host().kernel().now();
+    const Time open = std::max(now, opens_at_);
+    co_await host().sleep(open - now + every - (open - crashed_at_) % every);
+  }
   while (leads_in(term) && !addresses_.is_gone(replica)) {
     if (is_connected(replica) && shipping_->progress(NodeId{replica}).applied < log_.durable) {
       co_await repeat(replica, kLeastRecordBytes);
@@ -68,19 +76,22 @@ Task<void> ShardMember::connect(Member replica) {
       .content = Content::of(LogHistory{.term = term_, .end = log_.durable, .terms = log_.terms})};
   Endpoint& peer = *addresses_.members[replica];
   Reply reply = co_await ask(peer, request);
+  const bool resumes = can_resume(replica, reply);
   const bool needs_state =
       reply.status == Status::kNotFound || reply.status == Status::kUnavailable ||
-      (reply.ok() &&
-       ((data_ && !data_->has_all_after({reply.value})) || !reaches_back_to({reply.value})));
-  if (reply.ok() && reaches_back_to({reply.value}) &&
-      log_.bytes_between({reply.value}, log_.end) > kLongCatchUpBytes) {
+      (reply.ok() && ((data_ && !data_->has_all_after({reply.value})) || !resumes));
+  if (reply.ok() && resumes && !reaches_back_to({reply.value}) &&
+      log_.bytes_between({reply.value}, log_.end) > kLargeBufferBytes) {
+    note_path(host(), "large_buffer");
+  }
+  if (reply.ok() && resumes && log_.bytes_between({reply.value}, log_.end) > kLongCatchUpBytes) {
     note_path(host(), "long_catch_up");
   }
   const std::uint32_t bit = 1U << replica;
   behind_ = leads_in(term) && reply.ok() ? behind_ | bit : behind_ & ~bit;
   if (leads_in(term) && needs_state) {
-    in_sync_until_[replica] = Time{0};
-    reply = co_await send_state(peer, reply);
+    in_sync_until_[replica] = resumes && reply.ok() ? in_sync_until_[replica] : Time{0};
+    reply = co_await send_state(peer, reply, resumes);
   }
   std::uint64_t sent = 0;
   if (leads_in(term) && reply.ok()) {
@@ -101,6 +112,8 @@ Task<void> ShardMember::connect(Member replica) {
   shipping_->remove_replica(NodeId{replica});
   shipping_->add_replica(NodeId{replica}, {reply.version});
   behind_ &= ~bit;
+  strangers_ &= ~bit;
+  buffers_until_[replica] = Time{0};
   connected_ |= bit;
   awaited_ |= bit;
   learn(replica, reply);
@@ -124,16 +137,39 @@ bool ShardMember::reaches_back_to(Position from) const {
           (data_ ? data_->has_all_after(from) : std::cmp_less_equal(log_.end - from, *length)));
 }
 
+bool ShardMember::can_resume(Member replica, const Reply& joined) const {
+  const bool has_restarted = joined.content.holds<Restarted>();
+  if (!rules_.replication.resumes && (has_restarted || ((strangers_ >> replica) & 1U) != 0)) {
+    return false;
+  }
+  // A replica without any record has no place in the log, and waits for a copy of what there is.
+  if (has_restarted && joined.value == 0 && log_.end.records > 0 &&
+      rules_.replication.copy_after > 0s) {
+    return false;
+  }
+  const Time until = buffers_until_[replica];
+  if (has_restarted || until == Time{0} || rules_.replication.disconnect_after == 0s) {
+    return reaches_back_to({joined.value});
+  }
+  // After the end of its connection, it still reads what its socket holds.
+  const Position sent{std::max(log_.extent.records_before(until), joined.value)};
+  const bool has_sent = log_.bytes_between({joined.value}, sent) <= kSocketBytes;
+  return host().kernel().now() < until || reaches_back_to(has_sent ? sent : Position{joined.value});
+}
+
 /// A replica gets all data if it has lost its own, lacks more than the log keeps, or has diverged
 /// and cannot rewind. Then, or after a rewind, it gets the log from there on. The run does not keep
 /// the content of so many records: their bytes travel, and the state follows in their place.
-Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined) {
+Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined, bool resumes) {
   const ReplicationKeys& keys = rules_.replication;
   const std::uint64_t term = term_;
   Position from{joined.value};
   const bool is_empty = joined.status == Status::kUnavailable;
   const bool has_diverged = joined.status == Status::kNotFound && !keys.rewinds;
-  if (is_empty || has_diverged || !reaches_back_to(from)) {
+  if (!is_empty && !keys.resyncs && !reaches_back_to(from) && !resumes) {
+    co_return Reply::failed(Status::kTimeout);
+  }
+  if (is_empty || has_diverged || !resumes) {
     note_path(host(), "copied_all");
     if (!is_empty) {
       record_decision(
@@ -212,6 +248,7 @@ Task<void> ShardMember::repeat(Member replica, std::uint64_t bytes) {
     co_return;
   }
   const Request request = piece_of(from, log_.durable, bytes);
+  const Time sent = host().kernel().now();
   in_sync_until_[replica] = std::min(
       in_sync_until_[replica], add_saturating(host().kernel().now(), rules_.replication.lag_max));
   const Reply reply = co_await ask(*addresses_.members[replica], request);
@@ -227,6 +264,10 @@ Task<void> ShardMember::repeat(Member replica, std::uint64_t bytes) {
   } else if (reply.status == Status::kTimeout &&
              rules_.replication.replication != ReplicationMode::kSynchronous) {
     disconnect(replica);  // a synchronous replica answers when it has applied the records
+    buffers_until_[replica] = add_saturating(sent, rules_.replication.disconnect_after);
+    if (rules_.replication.disconnect_after > 0s) {
+      in_sync_until_[replica] = std::min(in_sync_until_[replica], buffers_until_[replica]);
+    }
   }
 }
 

@@ -99,7 +99,17 @@ Task<void> KeyMover::copy(KeyFlow flow) {
   const std::shared_ptr<CopyLanes> lanes = lanes_for(flow);
   CopyMeter& meter = meters_[{job.copies, flow.from}];
   bool is_behind = false;
+  bool was_complete = false;
+  Time resumes_at{0};
   while (job_ == job && present_job() == job && member_.leads()) {
+    if (map().holds_piece && !has_piece(sources_[flow.from])) {
+      co_await take_piece(flow);
+      continue;
+    }
+    if (const Time due = std::exchange(resumes_at, Time{0}); due > host().kernel().now()) {
+      resumes_at = co_await pause_until(due, flow, !was_complete);
+      continue;
+    }
     const Time since = lanes->last_sent = host().kernel().now();
     sources_[flow.from].is_wanted = false;
     if (std::exchange(is_behind, false)) {
@@ -123,7 +133,7 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     if (batch.progress.rows < source.progress.rows) {
       meter.begin(host().kernel().now(), meter.stream().bytes, 0);
     }
-    source.progress = batch.progress;
+    note_progress(flow, batch.progress);
     fetched_ += batch.rows;
     lanes->paid =
         batch.is_complete ? 0 : std::max(lanes->paid + skipped - batch.paid * batch.size, 0.0);
@@ -152,19 +162,28 @@ Task<void> KeyMover::copy(KeyFlow flow) {
       source.is_final = batch.is_final && epoch == map().epoch;
       changed_.notify();
     }
-    if (const Time next = add_checked(lanes->last_sent, pause_after(flow, batch));
-        next > host().kernel().now()) {
-      co_await pause_until(next, flow, !batch.is_complete);
-    }
+    resumes_at = add_checked(lanes->last_sent, pause_after(flow, batch));
+    was_complete = batch.is_complete;
   }
   if (job_ == job) {
     job_ = {};  // it begins again if this member leads again
   }
 }
 
+void KeyMover::note_progress(const KeyFlow& flow, const CopyProgress& progress) {
+  Source& source = sources_[flow.from];
+  source.progress = progress;
+  if (const double all = first_bytes(map(), flow, HUGE_VAL); all > 0 && map().plan.pieces > 1) {
+    source.share = first_bytes(map(), flow, progress.rows) / all;
+    if (source.share >= map().piece_end()) {
+      changed_.notify();
+    }
+  }
+}
+
 /// Another stage or a waiting reader ends the pause. That of a throttle follows a change of its
-/// rate.
-Task<void> KeyMover::pause_until(Time end, KeyFlow flow, bool is_throttled) {
+/// rate. The handover of a piece only interrupts it: then it returns its end, and else 0.
+Task<Time> KeyMover::pause_until(Time end, KeyFlow flow, bool is_throttled) {
   const Job job = job_;
   const std::uint64_t epoch = map().epoch;
   double rate = map().plan.rate();
@@ -179,6 +198,9 @@ Task<void> KeyMover::pause_until(Time end, KeyFlow flow, bool is_throttled) {
       meters_[{job.copies, flow.from}].interrupt();
     }
   }
+  const bool is_interrupted =
+      is_throttled && job_ == job && map().epoch != epoch && map().stage == ShardMap::Stage::kCopy;
+  co_return is_interrupted ? end : Time{0};
 }
 
 /// The sum over all changed keys that the flow moves. Both shards must have the same one before the
@@ -286,6 +308,9 @@ Task<Reply> KeyMover::send_keys(Request request) {
       co_return member_.redirection();
     }
   }
+  if (fetch.room.is_for_piece) {
+    co_return co_await send_piece(fetch.flow, fetch.progress);
+  }
   const structures::Movable& data = member_.movable();
   KeyBatch& batch = *in_work;
   batch.progress = fetch.progress;
@@ -298,7 +323,7 @@ Task<Reply> KeyMover::send_keys(Request request) {
   }
   batch.term = member_.term();
   batch.end = member_.log().applied;
-  batch.is_final = batch.is_complete && has_stopped();
+  batch.is_final = batch.is_complete && !map().holds_piece && has_stopped();
   batch.digest = batch.is_final ? digest_of(fetch.flow) : 0;
   for (KeyData& moved : batch.data) {
     moved.version = member_.version_of(moved.key);
@@ -328,12 +353,21 @@ Task<bool> KeyMover::work_on(KeyBatch batch) {
   if (host().disk() != nullptr) {
     co_await host().disk()->access(static_cast<std::uint64_t>(bytes));
   }
-  co_return co_await host().work(Law::to_duration(work), kLowPriority) == ServiceOutcome::kServed;
+  const double rows = batch.size > 1 ? 1 : batch.load();
+  const auto turns = static_cast<std::int64_t>(
+      plan.batch ? std::ceil(rows / static_cast<double>(*plan.batch)) : 1);
+  const Duration each = Law::to_duration(work / static_cast<double>(turns));
+  for (std::int64_t turn = 0; turn < turns; ++turn) {
+    if (co_await host().work(each, kLowPriority) != ServiceOutcome::kServed) {
+      co_return false;
+    }
+  }
+  co_return true;
 }
 
 /// True if all records from before the end of the writes are visible.
 bool KeyMover::has_stopped() {
-  if (map().stage != ShardMap::Stage::kStop) {
+  if (!holds_writes()) {
     return false;
   }
   const Job now{map().epoch, member_.term()};
@@ -353,6 +387,12 @@ Task<bool> KeyMover::store(KeyFlow flow, Content content) {
   std::vector<KeyData> data = batch.data;
   if (batch.first_key && flow.from != flow.to) {
     add_removed_keys(flow, batch, data);
+  }
+  if (const Content& piece = sources_[flow.from].piece; !piece.empty()) {
+    // These keys are final, and clients may change them here at any time.
+    std::erase_if(data, [end = piece.as<ShardMap>().piece_end()](const KeyData& one) {
+      return KeyPlacement::turn_of(one.key) < end;
+    });
   }
   if (data.empty() && batch.rows == 0) {
     co_return true;

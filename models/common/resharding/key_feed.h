@@ -48,6 +48,7 @@ struct KeyBatch {
 struct BatchRoom {
   double own = 1;
   double paid = 0;
+  bool is_for_piece = false;  ///< instead, all changed keys of the piece that the map holds
 };
 
 /// The bytes per second of a flow.

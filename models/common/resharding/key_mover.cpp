@@ -86,8 +86,7 @@ KeyMover::Verdict KeyMover::judge(std::uint64_t key, bool changes, Time asked) {
   if (!knows_map()) {
     return Verdict::kWait;
   }
-  if (changes && map.stage == ShardMap::Stage::kStop && map.moves(key) &&
-      setup_.flaw != StoreFlaw::kWritesDuringSwitch) {
+  if (changes && map.holds(key) && setup_.flaw != StoreFlaw::kWritesDuringSwitch) {
     return Verdict::kWait;
   }
   const std::size_t owner = map.writer(key);
@@ -99,7 +98,8 @@ KeyMover::Verdict KeyMover::judge(std::uint64_t key, bool changes, Time asked) {
     return Verdict::kReject;
   }
   Source& source = sources_[owner];
-  if (source.is_final || (!map.plan.splits && source.complete_since >= asked)) {
+  if (source.is_final || (map.holds(key) && has_piece(source)) ||
+      (!map.plan.splits && source.complete_since >= asked)) {
     return Verdict::kServe;
   }
   source.is_wanted = true;
@@ -214,7 +214,13 @@ bool KeyMover::has_carried_out() const {
     return true;
   }
   return job_ == present_job() &&
-         std::all_of(sources_.begin(), sources_.end(), [stage](const auto& entry) {
+         std::all_of(sources_.begin(), sources_.end(), [&](const auto& entry) {
+           if (map().holds_piece) {
+             return has_piece(entry.second);
+           }
+           if (map().has_early_piece() && entry.second.share >= map().piece_end()) {
+             return true;
+           }
            return stage == Stage::kStop ? entry.second.is_final
                                         : entry.second.complete_since >= Time{0};
          });

@@ -72,7 +72,9 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   [[nodiscard]] Task<std::optional<Reply>> admit(Request request, bool changes) override;
   void applied(const structures::Command& command) override;
 
-  [[nodiscard]] bool holds_writes() const override { return map().stage == ShardMap::Stage::kStop; }
+  [[nodiscard]] bool holds_writes() const override {
+    return map().stage == ShardMap::Stage::kStop || map().holds_piece;
+  }
 
   [[nodiscard]] const KeyPlacement& placement() const override { return *map().current; }
 
@@ -113,6 +115,8 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
     std::int64_t patience = 1;     // times the usual timeout; it grows while the owner is only slow
     Time due_at{0};                // the begin, or the end of the pause after the last batch
     Status failure = Status::kOk;  // of the last fetch
+    double share = 0;              // of the rows from before the run that it has
+    Content piece{};               // the last map whose held piece it has fetched
     double skipped_rows = 0;       // that the next batch takes along for a jump of the calendar
   };
 
@@ -156,13 +160,17 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   [[nodiscard]] Task<Reply> send_keys(Request request);
   [[nodiscard]] Task<Reply> send_rows(KeyBatch batch);
   [[nodiscard]] bool has_stopped();
+  [[nodiscard]] Task<Reply> send_piece(KeyFlow flow, CopyProgress progress);
 
   // As the next owner.
   [[nodiscard]] std::uint64_t digest_of(const KeyFlow& flow);
   void begin_copies();
   [[nodiscard]] Task<void> copy(KeyFlow flow);
-  [[nodiscard]] Task<void> pause_until(Time end, KeyFlow flow, bool is_throttled);
+  [[nodiscard]] Task<Time> pause_until(Time end, KeyFlow flow, bool is_throttled);
+  void note_progress(const KeyFlow& flow, const CopyProgress& progress);
   [[nodiscard]] Task<Reply> fetch(KeyFlow flow, BatchRoom room);
+  [[nodiscard]] bool has_piece(const Source& source) const;
+  [[nodiscard]] Task<void> take_piece(KeyFlow flow);
   [[nodiscard]] Task<Reply> transfer(KeyFlow flow, BatchRoom room);
   [[nodiscard]] std::shared_ptr<CopyLanes> lanes_for(const KeyFlow& flow) const;
   [[nodiscard]] Task<void> keep_rate(KeyFlow flow,

@@ -45,7 +45,7 @@ EventProgress KeyMoves::begin(std::shared_ptr<const KeyPlacement> placement, Mov
 }
 
 EventProgress KeyMoves::roll_back() {
-  planned_ = map().stage == ShardMap::Stage::kKeep || map().rolls_back ? map().next : map().current;
+  planned_ = map().stage == ShardMap::Stage::kSettled ? map().current : map().origin;
   orders_.emplace_back();
   return progress_of_order();
 }

@@ -83,7 +83,8 @@ bool KeyMover::add_stock(const KeyFlow& flow, const KeyMover& owner, std::vector
 
 void KeyMoves::add_stocks(std::vector<Stock>& stocks) {
   const ShardMap& now = map();
-  if (now.stage != ShardMap::Stage::kCopy || now.plan.least > 0s || !now.plan.large.empty()) {
+  if (now.stage != ShardMap::Stage::kCopy || now.holds_piece || now.plan.least > 0s ||
+      !now.plan.large.empty()) {
     return;
   }
   std::vector<Stock> own;

@@ -4,19 +4,12 @@
 #include <cmath>
 #include <map>
 
-#include "models/algorithms/hash/mix.h"
 #include "models/algorithms/placement/moves.h"
 #include "sim/base/assert.h"
 
 namespace napkin::components {
 
 namespace {
-
-/// A number in [0, 1) for each key. It does not depend on the placement.
-double fraction_of(std::uint64_t key) {
-  constexpr std::uint64_t kSalt = 0x9e3779b97f4a7c15;
-  return static_cast<double>(algorithms::mix64(key ^ kSalt) >> 32U) / 4'294'967'296.0;
-}
 
 ShardMap next_epoch(const ShardMap& map) {
   ShardMap next = map;
@@ -102,7 +95,7 @@ double MovePlan::rate() const {
 /// In stage kStop, the present owner may not know that it has been replaced.
 std::size_t ShardMap::reader(std::uint64_t key) const {
   const bool has_switched =
-      stage == Stage::kStop || (stage == Stage::kRead && fraction_of(key) < plan.reads[step]);
+      holds(key) || (stage == Stage::kRead && KeyPlacement::turn_of(key) < plan.reads[step]);
   return has_switched ? next->owner(key) : current->owner(key);
 }
 
@@ -133,6 +126,7 @@ ShardMap begin_move(const ShardMap& map, std::shared_ptr<const KeyPlacement> nex
   begun.flows = std::make_shared<std::vector<KeyFlow>>(flows_of(plan, *map.current, *next));
   plan.top_rate = top_rate_of(plan, *begun.flows);
   begun.next = std::move(next);
+  begun.origin = map.current;
   begun.last_moved = 0;
   for (const KeyFlow& flow : *begun.flows) {
     begun.last_moved += flow.share;
@@ -149,6 +143,15 @@ ShardMap advance(const ShardMap& map) {
   NAPKIN_ASSERT(map.stage != Stage::kSettled);
   ShardMap next = next_epoch(map);
   next.has_given_up = false;
+  if (map.has_early_piece()) {
+    next.holds_piece = !map.holds_piece;
+    if (map.holds_piece) {
+      next.current =
+          std::make_shared<const KeyPlacement>(map.origin->on_way_to(map.next, map.piece_end()));
+      ++next.piece;
+    }
+    return next;
+  }
   switch (map.stage) {
     case Stage::kCopy:
       next.stage = map.plan.reads.empty() ? Stage::kStop : Stage::kRead;
@@ -161,7 +164,7 @@ ShardMap advance(const ShardMap& map) {
       if (map.rolls_back) {
         return settled(map, map.next);
       }
-      std::swap(next.current, next.next);
+      next.current = std::exchange(next.next, map.origin);
       next.flows = reversed(*map.flows);
       next.stage = Stage::kKeep;
       next.copies = next.epoch;
@@ -184,10 +187,17 @@ ShardMap give_up(const ShardMap& map) {
 
 ShardMap roll_back(const ShardMap& map) {
   NAPKIN_ASSERT(map.stage != ShardMap::Stage::kSettled);
-  if (map.stage != ShardMap::Stage::kKeep) {
+  if (map.stage != ShardMap::Stage::kKeep && map.piece == 0) {
     return settled(map, map.current);
   }
   ShardMap next = next_epoch(map);
+  if (map.stage != ShardMap::Stage::kKeep &&
+      !map.rolls_back) {  // the pieces that have moved come back
+    next.next = map.origin;
+    next.flows = reversed(*map.flows);
+    next.copies = next.epoch;
+    next.holds_piece = false;
+  }
   next.stage = ShardMap::Stage::kStop;
   next.rolls_back = true;
   return next;

@@ -47,6 +47,8 @@ struct MovePlan {
   std::optional<Duration> lag_max{};        ///< A cut-over begins only while no copy lags more.
   std::optional<Duration> give_up_after{};  ///< It stops the writes for at most this time.
   Duration retry_after{0};
+  std::int64_t pieces = 1;              ///< that change their owner one after the other
+  std::optional<std::int64_t> batch{};  ///< rows after which the copy lets requests pass
 
   [[nodiscard]] double rate() const;
 };
@@ -64,6 +66,9 @@ struct KeyFlow {
 /// and its shard in `next` copies them. When the copy is complete, writes stop for a moment, and
 /// the placements change roles. The old shards then copy from the new ones, so that a move can be
 /// rolled back until they drop their rows.
+///
+/// A move in pieces stays in the stage kCopy until its last piece. Whenever the copy has passed
+/// one, the writes of that piece stop for one epoch, and then `current` names their next shards.
 struct ShardMap {
   enum class Stage : std::uint8_t {
     kSettled,  ///< no rows move
@@ -80,6 +85,22 @@ struct ShardMap {
   /// True if the two placements disagree about the key.
   [[nodiscard]] bool moves(std::uint64_t key) const {
     return next != nullptr && current->owner(key) != next->owner(key);
+  }
+
+  /// True if no shard accepts writes of the key, until its next one has all changes.
+  [[nodiscard]] bool holds(std::uint64_t key) const {
+    return (stage == Stage::kStop || (holds_piece && KeyPlacement::turn_of(key) < piece_end())) &&
+           moves(key);
+  }
+
+  /// The share of the keys up to the end of the present piece.
+  [[nodiscard]] double piece_end() const {
+    return static_cast<double>(piece + 1) / static_cast<double>(plan.pieces);
+  }
+
+  /// True while a piece before the last one is copied or handed over.
+  [[nodiscard]] bool has_early_piece() const {
+    return stage == Stage::kCopy && piece + 1 < plan.pieces;
   }
 
   /// The shard that accepts writes; in stage kStop, it will do so if the move is rolled back.
@@ -109,6 +130,9 @@ struct ShardMap {
   double last_moved = 0;      ///< share of the keys that moved in the last move, or move now
   bool rolls_back = false;    ///< the old shards become the owners again
   bool has_given_up = false;  ///< The last cut-over has failed, and the next one is due.
+  std::int64_t piece = 0;     ///< the earlier ones have their next owners
+  bool holds_piece = false;
+  std::shared_ptr<const KeyPlacement> origin{};  ///< `current` at the start of the move
   MovePlan plan{};
   Time decided_at{0};  ///< for reports
   Time began_at{0};    ///< the present move

@@ -20,7 +20,8 @@ void declare(Declaration<FleetKeys>& keys) {
           "the same, but a new instance takes over only its share of the keys; bounded_loads: the "
           "same, but a busy instance passes requests on; maglev: the same from a table, as in "
           "packet "
-          "routers; by_number: the key is the number of the "
+          "routers; least_connections_in_turn and the four that begin with ring: as in HAProxy; "
+          "by_number: the key is the number of the "
           "instance, because the caller has chosen it; default: round_robin, but users who call a "
           "service directly choose at random")
       .setting()

@@ -70,6 +70,13 @@ KeyPlacement KeyPlacement::resized(std::size_t members) const {
   return next;
 }
 
+KeyPlacement KeyPlacement::on_way_to(std::shared_ptr<const KeyPlacement> next, double share) const {
+  KeyPlacement between = resized(placement_->size());
+  between.next_ = std::move(next);
+  between.moved_ = share;
+  return between;
+}
+
 std::vector<std::uint32_t> KeyPlacement::sample() const {
   return sample_owners([this](std::uint64_t position) {
     return algorithms::number_of(placement_->owner(position));

@@ -37,9 +37,21 @@ class KeyPlacement {
   /// as the method demands. Requires: the members are numbered from 0 without gaps.
   [[nodiscard]] KeyPlacement resized(std::size_t members) const;
 
+  /// The distribution in the middle of a move to `next`, in which the keys whose `turn_of` is below
+  /// `share` have moved. Only `owner` and `members` know of these keys.
+  [[nodiscard]] KeyPlacement on_way_to(std::shared_ptr<const KeyPlacement> next,
+                                       double share) const;
+
+  /// A number in [0, 1) for each key. It does not depend on the placement.
+  [[nodiscard]] static double turn_of(std::uint64_t key) {
+    constexpr std::uint64_t kSalt = 0x9e3779b97f4a7c15;
+    return static_cast<double>(algorithms::mix64(key ^ kSalt) >> 32U) / 4'294'967'296.0;
+  }
+
   /// The number of the member that owns the key.
   [[nodiscard]] std::size_t owner(std::uint64_t key) const {
-    return algorithms::number_of(placement_->owner(position_of(key)));
+    const KeyPlacement& valid = next_ != nullptr && turn_of(key) < moved_ ? *next_ : *this;
+    return algorithms::number_of(valid.placement_->owner(position_of(key)));
   }
 
   /// Fills `out` with the members that keep the copies of a key, the owner first. They are spread
@@ -49,7 +61,9 @@ class KeyPlacement {
   }
 
   /// The number of members.
-  [[nodiscard]] std::size_t members() const { return placement_->size(); }
+  [[nodiscard]] std::size_t members() const {
+    return std::max(placement_->size(), next_ == nullptr ? 0 : next_->placement_->size());
+  }
 
   /// The underlying algorithm. It works on positions: the hashes of the keys, or with `range` the
   /// keys themselves, scaled to 64 bits.
@@ -70,6 +84,8 @@ class KeyPlacement {
   std::unique_ptr<algorithms::Placement> placement_;
   std::uint64_t stretch_ = 0;  // distance of two keys; 0: they are hashed
   std::uint64_t last_key_ = 0;
+  std::shared_ptr<const KeyPlacement> next_;  // see on_way_to
+  double moved_ = 0;
 };
 
 /// Adds what arithmetic needs to know of the key `shard_by`, for a store whose placement has no

@@ -219,7 +219,8 @@ void ShardedStore::add_control_group() {
                               .replaces_empty = keys.fails_over() && keys.replaces_empty_primary,
                               .needs_all_shards = keys.needs_all_shards,
                               .round_trip = options_.regions.round_trip(),
-                              .is_forced = keys.forces_switch_over},
+                              .is_forced = keys.forces_switch_over,
+                              .pause = keys.fail_over_pause},
       std::move(places));
   for (ShardAddresses& addresses : addresses_) {
     addresses.control = &control_->endpoints();

@@ -1,3 +1,9 @@
+// Steps certainly count on from a reply `first` if they give both `first` and `first + 1` to the
+// same argument of an operation, add the number of a `for_each` to it, or increase a copy of it in
+// a loop. Their meaning is unclear if they add another variable or only one small constant, return
+// the reply to a caller that counts on, or make the call in a `branch` and then store or drop the
+// reply. Such steps get one id for each call, and a warning.
+
 #include "models/common/steps/reply_counting.h"
 
 #include <algorithm>

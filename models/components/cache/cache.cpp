@@ -9,6 +9,7 @@
 #include "models/common/calls/caller_pool.h"
 #include "models/components/cache/server.h"
 #include "sim/base/ranges.h"
+#include "sim/component/jump_limit.h"
 #include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
@@ -273,8 +274,41 @@ void declare(Measures<Cache>& measures) {
       .help("price of the data that a cache with transfer_price sent");
 }
 
+void Cache::limit_jump(JumpLimit& limit) const {
+  if (!options_.evicts) {
+    limit.refuse(name() + " does not evict, so it may fill up and refuse writes");
+  }
+}
+
+/// A cache that does not evict fails only once it is full, which may be long after the run.
+void Cache::report_filling(Notices& notices) const {
+  const CacheMemoryKeys& keys = options_.memory;
+  const CacheCounts sum = counts();
+  const auto has_refused = [](const auto& one) { return one->counts().refused > 0; };
+  if (options_.evicts || sum.gained <= 0 || std::ranges::any_of(servers_, has_refused)) {
+    return;
+  }
+  const auto room = static_cast<double>(keys.memory.value_or(keys.capacity) * options_.replicas);
+  const auto used = static_cast<double>(sum.stored.value_or(sum.objects));
+  const double seconds = to_seconds(region().kernel().now()) * (room - used) / used *
+                         static_cast<double>(sum.objects) / static_cast<double>(sum.gained);
+  constexpr Duration kMonth = 720h;
+  const Duration life = keys.renew_on_read ? kMonth : keys.ttl.value_or(kMonth);
+  if (seconds < to_seconds(life - region().kernel().now())) {
+    notices.add_gap(
+        name(),
+        worded("{cache} evicts nothing and still grows; at this rate, it is full and refuses "
+               "writes after {seconds:.0f}s more",
+               {{"cache", name()}, {"seconds", seconds}}),
+        {.worsens = {std::string(Risk::kOutage)},
+         .effect = name() + " may fill up later, and then refuses writes",
+         .seconds = to_seconds(kMonth)});
+  }
+}
+
 void Cache::report_notices(Notices& notices) const {
   WithClients::report_notices(notices);
+  report_filling(notices);
   constexpr std::int64_t kReadsMin = 20;
   const auto is_only_read = [this](const Endpoint* server) {
     return std::ranges::none_of(server->counts(), [this](const OperationCounts& one) {

@@ -47,7 +47,7 @@ class Cache : public WithMembers<WithClients<>>, public ShowsInside {
   void report(ComponentResult& result) const override;
   void report_notices(Notices& notices) const override;
 
-  void limit_jump(JumpLimit& /*limit*/) const override {}
+  void limit_jump(JumpLimit& limit) const override;
 
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
@@ -57,6 +57,8 @@ class Cache : public WithMembers<WithClients<>>, public ShowsInside {
   void clear();
 
  protected:
+  void report_filling(Notices& notices) const;
+
   [[nodiscard]] const CacheServer& server(std::size_t index) const { return *servers_[index]; }
 
  private:

@@ -86,6 +86,12 @@ void declare_misses(Declaration<CacheOptions>& keys) {
           "with behind and ttl: a read may renew its object in the background, the more probably, "
           "the sooner the object expires")
       .setting();
+  keys.boolean("evicts", &Options::evicts)
+      .otherwise("true")
+      .acts_unless("hit_ratio")
+      .help("false: a full server refuses a put as overloaded, until objects expire or are deleted")
+      .setting()
+      .to("true", "failures", "objects may vanish before they expire");
   keys.duration("stale_for", &Options::stale_for)
       .more_than("0s")
       .help(

@@ -50,6 +50,7 @@ struct CacheOptions {
   CacheMemoryKeys memory;
   std::optional<WarmKeys> warm;
   std::optional<double> hit_ratio;
+  bool evicts = true;
   Law get;
   Law put;
   std::optional<BehindKeys> behind;

@@ -176,6 +176,9 @@ void CacheServer::keep(std::uint64_t key, const CachedObject& object) {
 
 /// The object is fresh before `end`, and stale for some time afterwards.
 void CacheServer::put_until(std::uint64_t key, const CachedObject& object, Time end) {
+  if (!has_room_for(key, object)) [[unlikely]] {
+    return;
+  }
   memory_.put(key, object, add_checked(end, options_.stale_for.value_or(Duration::zero())));
 }
 

@@ -28,6 +28,7 @@ class CacheServer final : public KeyedServer, private HostListener {
     std::int64_t sent = 0;        ///< bytes in replies to reads
     std::int64_t lost = 0;        ///< accepted values that never reached the store
     std::int64_t unanswered = 0;  ///< questions to other servers that met kAskTimeout
+    std::int64_t refused = 0;     ///< puts that found no room
   };
 
   /// `options` and `map` must outlive it.
@@ -76,6 +77,11 @@ class CacheServer final : public KeyedServer, private HostListener {
   [[nodiscard]] const CachedObject* find_in_memory(std::uint64_t key);
   [[nodiscard]] const CachedObject* find_stated(std::uint64_t key);
   [[nodiscard]] const CachedObject* find_stale(std::uint64_t key);
+
+  [[nodiscard]] bool has_room_for(std::uint64_t key, const CachedObject& object) {
+    return options_.evicts || memory_.has_room_for(key, object, now());
+  }
+
   void keep(std::uint64_t key, const CachedObject& object);
   void put_until(std::uint64_t key, const CachedObject& object, Time end);
   void remove(std::uint64_t key);

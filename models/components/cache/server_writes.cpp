@@ -9,6 +9,11 @@ Task<Reply> CacheServer::change(const Request& request, const Packet& packet) {
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
+  if (request.operation == put_ && !options_.evicts &&
+      !has_room_for(request.key, object_of(request))) [[unlikely]] {
+    ++counts_.refused;
+    co_return Reply::failed(Status::kOverloaded);
+  }
   if (request.operation == put_ && writer_ && !options_.behind->write_back) {
     co_return co_await write_through(request);
   }

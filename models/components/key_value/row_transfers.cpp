@@ -1,4 +1,8 @@
 // The rows from before the run: their copies to new owners with gossip, and their loss.
+//
+// A new owner fetches the rows from before the run from their present owners, and these owners send
+// it the keys that the run has written. In a ring with `send_rate`, a node that leaves sends all
+// its rows itself, without help from their other owners.
 
 #include <algorithm>
 #include <cmath>

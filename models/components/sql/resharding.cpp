@@ -44,6 +44,13 @@ void declare_method(Declaration<Sql::ReshardKeys>& keys) {
           "trips")
       .setting()
       .less("", "it needs larger batches, which hold the old shard for longer");
+  keys.count("batch", &Keys::batch)
+      .at_least(1)
+      .help(
+          "rows that a shard reads or writes before requests have their turn; default: 64kB of "
+          "them")
+      .setting()
+      .less("busy", "the move takes longer under load");
   keys.boolean("resumes", &Keys::resumes)
       .otherwise("true")
       .help(
@@ -65,6 +72,15 @@ void declare_method(Declaration<Sql::ReshardKeys>& keys) {
 
 void declare_cut_over(Declaration<Sql::ReshardKeys>& keys) {
   using Keys = Sql::ReshardKeys;
+  keys.count("pieces", &Keys::pieces)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .acts_unless("by", {"splitting", "rewriting"})
+      .help(
+          "the moving rows change their shard in so many parts, each as soon as it is copied; the "
+          "phases after the copy apply to the last part")
+      .design();
   keys.duration("lag_max", &Keys::lag_max)
       .at_least("100ms")
       .help(
@@ -111,7 +127,9 @@ MovePlan Sql::ReshardKeys::plan(const Options& store, double row_bytes) const {
               discovery_takes.value_or(Law::to_duration(store.replication.discovery_takes.mean())),
           .lag_max = lag_max,
           .give_up_after = give_up_after,
-          .retry_after = retry_after};
+          .retry_after = retry_after,
+          .pieces = by == By::kCopying ? pieces : 1,
+          .batch = batch};
 }
 
 void declare(Declaration<Sql::ReshardKeys>& keys) {

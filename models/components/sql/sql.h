@@ -60,6 +60,8 @@ class Sql final : public ShardedStore {
     std::optional<Duration> lag_max;
     std::optional<Duration> give_up_after;
     Duration retry_after{0};
+    std::int64_t pieces = 1;
+    std::optional<std::int64_t> batch;
 
     /// Without the number of rows.
     [[nodiscard]] MovePlan plan(const Options& store, double row_bytes) const;

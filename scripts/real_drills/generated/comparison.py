@@ -22,10 +22,11 @@ class Difference:
 
 
 def differences(real: Tally, simulated: Mapping[str, float]) -> list[Difference]:
-    """The gravest first."""
+    """The gravest first. One that is too hopeful comes before all others, since it may be a false pass."""
     found = [Difference(HOPEFUL if simulated.get(harm, 0) < real[harm] else GLOOMY, harm)
              for harm in HARMS if harm in real and not is_near(real[harm], simulated.get(harm, 0))]
     gaps = [abs(count - simulated[name]) for name, count in real.items() if name.startswith(SERVER)]
+    found.sort(key=lambda one: one.kind != HOPEFUL)
     return found + [Difference(UNEVEN)] * (max(gaps, default=0) > SHARE_GAP_MAX * real["sent"])
 
 

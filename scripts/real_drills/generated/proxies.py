@@ -27,6 +27,8 @@ def event_of(drill: Description, fault: Json) -> Json:
 def balancer_of(drill: Description) -> Json:
     front = {"kind": "balancer", "like": drill["product"], "to": ["web.page"],
              **IMPLIED[drill["product"]], **drill["settings"]}
+    if front.get("balance") == "random":  # in a scenario, that is napkin's own algorithm; see napkin help haproxy
+        front["balance"] = "random(2)"
     if set(drill["weights"]) != {1}:
         front["weights"] = drill["weights"]
     if drill["backups"]:

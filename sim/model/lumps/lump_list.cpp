@@ -1,3 +1,10 @@
+// The harm of a lump is its rate times its length. The rate of a long piece of work, a wait or a
+// pause comes from the tail of its distribution, and that of a loop or a batch from the share of
+// its branch and the tail of its count. A hot key expires once in each TTL. The length of a lump
+// includes the backlog behind it and, if its delay can make requests fail, the breakers, restarts
+// and storms of retries that may follow. A lump behind a queue harms the publishers only if it
+// could fill that queue.
+
 #include "sim/model/lumps/lump_list.h"
 
 #include <algorithm>

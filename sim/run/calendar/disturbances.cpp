@@ -1,3 +1,13 @@
+// After a fault, the calendar waits for 1.5 times the longest timer, because a detector, a breaker
+// or a cache of DNS may still react. While more requests fail or are slow than before a
+// disturbance, it waits for at least 7.5 minutes, so that the last seconds of the harm do not stand
+// for hours.
+//
+// The calendar also does not jump while a later event depends on the real writes: before a move of
+// data, before a restore, and before the loss of a disk if an objective allows some lost writes.
+// Nor does it jump while a server of a store is away and the timeline has further entries, because
+// the hints or the log for that server would pile up.
+
 #include "sim/run/calendar/disturbances.h"
 
 #include <algorithm>

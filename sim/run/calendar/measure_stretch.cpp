@@ -1,3 +1,8 @@
+// One skipped request could decide a maximum, a minimum, a final value, or a count that must stay
+// at 20 or less. So the calendar does not jump in the window of such an objective, except for
+// `lost`. A long time has far higher peaks than a stretch, so it does not jump either while a level
+// exceeds a fifth of its limit, or a maximum exceeds a third of its limit.
+
 #include "sim/run/calendar/measure_stretch.h"
 
 #include <algorithm>

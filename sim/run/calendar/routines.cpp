@@ -1,3 +1,8 @@
+// A change is harmless if no more requests failed than usual, and at most 1% took 1.5 times the
+// usual p99. A change that has once done harm is always simulated in full. Routines need a system
+// with over 5,000 events a second, random arrivals, no cache with a TTL, and instances without
+// state.
+
 #include "sim/run/calendar/routines.h"
 
 #include <algorithm>

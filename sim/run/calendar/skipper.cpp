@@ -1,3 +1,17 @@
+// The rules for a stretch, which is simulated, and for the jump for which it stands:
+// - A stretch has at least 1,000 requests, and lasts four times as long as the slowest requests
+//   take. After a disturbance, the system first settles for three times as long as those requests
+//   take.
+// - If a resource is over 80% busy, one stretch tests whether the system is steady, and the next
+//   one stands for the skipped time. Otherwise only calm stretches would pass.
+// - There is no jump while a resource is 90% busy, or while a backlog grows or shrinks.
+// - A jump ends at an entry of the timeline, a backup, the edge of an objective's window or a
+//   spike. It also ends when the load has changed by 5%, or by less in a very busy system, and when
+//   an autoscaler changes the fleet.
+// - There is no jump if the same requests would act differently later: with `now` in a formula,
+//   recorded arrivals, replicas on demand, steps that depend on the keys of a store, or a
+//   controller that does not scale by utilisation.
+
 #include "sim/run/calendar/skipper.h"
 
 #include <algorithm>

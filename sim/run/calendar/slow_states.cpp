@@ -1,3 +1,8 @@
+// Some states change only in simulated time. So there is no jump while a cache differs from its
+// steady state, a buffer pool warms up, or a clock drifts. A stretch covers whole periods of the
+// longest cycle. It also contains 20 pauses of a garbage collector, and enough TTLs of a DNS name
+// to even out which addresses the clients happen to get.
+
 #include "sim/run/calendar/slow_states.h"
 
 #include <algorithm>

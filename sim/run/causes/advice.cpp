@@ -1,3 +1,9 @@
+// Advice is untested, so each piece is given only under a condition that makes it likely to help:
+// - More capacity, enough to be 70% busy: requests have not become slower, and no key is hot.
+// - A retry budget, or no retries if no budget can help: the first attempts alone would fit.
+// - A lease against a stampede: one key is most of the load.
+// - A shorter queue against an overload that outlasts its trigger: most answers come too late.
+
 #include "sim/run/causes/advice.h"
 
 #include <algorithm>

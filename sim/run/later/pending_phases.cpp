@@ -1,3 +1,13 @@
+// A phase is pending if it lies after the end of the run. It is also pending if it fell into the
+// last four fifths of the measured time, because the figures of the run then mix the states before
+// and after it. A process has no pending phase if it starts in the state in which it will stay, or
+// if arithmetic shows that it harms too few requests to matter.
+//
+// The next phase of a stock is its end, and so is that of an operation such as a copy. A cycle is
+// pending until it has acted and one whole period has passed. A trend is pending until it settles
+// or reaches its limit. A lump is pending until five of them are expected, or for a hot key until
+// one TTL has passed.
+
 #include "sim/run/later/pending_phases.h"
 
 #include <algorithm>

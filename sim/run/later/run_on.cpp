@@ -1,3 +1,8 @@
+// The later run gets the part of the effort that the replications have left, but at least a quarter
+// of it. A daily load repeats in it if the written run has covered a whole day, unless the timeline
+// changes a component and then changes it again, as a schedule for that day would. Any other curve
+// keeps its last value. A spike that is under way ends, and no new one begins.
+
 #include "sim/run/later/run_on.h"
 
 #include <algorithm>

@@ -1,3 +1,8 @@
+// After a run with jumps, the bounds of all lumps that came fewer than eight times in a stretch are
+// added up. If the sum exceeds the margin of an objective, the run is repeated with longer
+// stretches, or exactly. That may take 200M events, or 30M in a search. If it would take more, the
+// objective is inconclusive.
+
 #include "sim/run/lumps/lump_harm.h"
 
 #include <algorithm>

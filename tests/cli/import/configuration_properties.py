@@ -186,7 +186,7 @@ def patroni(sheet: Sheet) -> None:
     """Each ttl is at least loop_wait plus twice retry_timeout, as Patroni demands."""
     timers = sheet.leaves({"ttl": range(30, 90), "loop_wait": range(1, 11), "retry_timeout": range(3, 11)}, at_least=1)
     parameters = sheet.leaves({"max_connections": range(20, 500), "statement_timeout": with_unit("s", 1, 60)})
-    shared = {**timers, "maximum_lag_on_failover": 1048576, "postgresql": {"parameters": parameters}}
+    shared = {**timers, "max_timelines_history": 5, "postgresql": {"parameters": parameters}}
     sheet.add_tree({"scope": "shop", "name": "one", "restapi": {"listen": "0.0.0.0:8008"},
                     "bootstrap": {"dcs": shared}, "postgresql": {"data_dir": "/data # 1"}})
 
@@ -248,7 +248,7 @@ def kafka(sheet: Sheet) -> None:
 
     sheet.add("broker.id=1", may_have_comment=False)
     for _ in range(2):
-        sheet.add_settings(choices, form, ["log.dirs=/a#b", "num.io.threads=8"], at_least=1, may_have_comment=False)
+        sheet.add_settings(choices, form, ["log.dirs=/a#b", "broker.id=8"], at_least=1, may_have_comment=False)
         sheet.lines += ["listeners=PLAINTEXT://:9092,\\", "  num.partitions=99"]
 
 

@@ -261,9 +261,8 @@ class Pools(Case):
         self.assertEqual(self.value("components")["kafka"]["zookeeper.session.timeout.ms"], 18000)
 
     def test_an_ignored_setting_behind_a_limitation_is_not_called_harmless(self) -> None:
-        said = self.init({"sentinel.conf": "sentinel monitor a kv 6379 2\nsentinel failover-timeout a 1000\n",
-                          "redis.conf": 'save ""\n'})
-        self.assertIn("that the scenario lacks: save (redis.conf:1), failover-timeout (sentinel.conf:2).", said)
+        said = self.init({"redis.conf": 'save ""\n'})
+        self.assertIn("that the scenario lacks: save (redis.conf:1).", said)
 
 
 class Omissions(Case):

@@ -4,6 +4,9 @@ cases:
                  timeline: [{at: 1s, kill: "web[0]"}]}
   few_places: {it: {max_conns: 1}, web: {on: {page: [{wait: 500ms}]}}}
   at_random: {it: {balance: random}}
+  full_web_hangs: {it: {maxconn: 1, timeout server: 1s, retry-on: response-timeout}, web: {replicas: 1},
+                   timeline: [{at: 1s, pause: "web[0]"}]}
+  errors_at_random: {it: {balance: random}, timeline: [{at: 2s, fail: "web[0]"}]}
   long_attempt: {it: {timeout: 300ms, retry: {within: 100ms}}, timeline: [{at: 1s, pause: "web[0]"}]}
   busy: {it: {cores: 1}, timeline: [{at: 1s, slow: it, speed: 0.02%}]}
   slow: {timeline: [{at: 1s, slow: "it[1]", speed: 10%}]}
@@ -28,6 +31,7 @@ cases:
   primary_is_cut_off: {duration: 70s, timeline: [{at: 2s, isolate: "it.shard[0].primary", for: 40s}]}
   quick_fail_over: {it: {fail_over_after: 2s}, timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
   stale_replica_is_promoted:
+    users: {bytes: 200kB}
     duration: 50s
     timeline: [{at: 1s, isolate: "it.shard[0].node[1]", for: 5s}, {at: 5s, kill: "it.shard[0].primary"}]
   control_dies: {duration: 40s, timeline: [{at: 2s, kill: it.control}]}
@@ -39,7 +43,9 @@ cases:
     timeline: [{at: 2s, do: it.reshard, with: {shards: 4}}, {at: 3s, kill: "it.shard[0].primary"}]
   two_regions: {regions: {east: {}, west: {}}, it: {regions: [east, west]}}
   web_dies: {web: {replicas: 10}, timeline: [{at: 2s, kill: "web[0]"}]}
-  hashed_web_dies: {it: {balance: source, option redispatch: true}, timeline: [{at: 2s, kill: "web[0]"}]}
+  haproxy_retries_503: {it: {retry-on: "503"}, web: {on: {page: [{fail: unavailable}]}}}
+  nginx_retries_503: {it: {proxy_next_upstream: http_503}, web: {on: {page: [{fail: unavailable}]}}}
+  replica_hangs_long: {users: {bytes: 10MB}, timeline: [{at: 2s, pause: "it.shard[0].node[1]", for: 6s}]}
   retried: {it: {retry: {}}, timeline: [{at: 2s, kill: "web[0]"}]}
   pod_dies: {duration: 50s, timeline: [{at: 2s, kill: "web[0]"}]}
   web_hangs: {timeline: [{at: 2s, pause: "web[0]"}]}
@@ -96,7 +102,8 @@ gaps:
           timeout of the route: long_attempt}
   etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
   haproxy: {A backup: small_backup, draws one server: at_random,
-            redispatch: hashed_web_dies, global maxconn: few_requests}
+            looks idle: errors_at_random, HTTP status: haproxy_retries_503,
+            keeps its place: full_web_hangs, global maxconn: few_requests}
   kafka:
     4 partitions: web_is_slow
     silent consumer: worker_hangs
@@ -119,7 +126,7 @@ gaps:
     16 MiB: large_values
   mysql: {one thread: slow_log, new source: quick_fail_over}
   nats: {own server: server_hangs, loss of power: server_loses_power, leader of its own: server_dies}
-  nginx: {own ejections: web_dies, max_conns: few_places}
+  nginx: {own ejections: web_dies, max_conns: few_places, HTTP status: nginx_retries_503}
   patroni:
     maximum_lag_on_failover: stale_replica_is_promoted
     watchdog: primary_hangs
@@ -144,13 +151,15 @@ gaps:
     split vote: quick_fail_over
     open slot: primary_dies_in_a_move
     too briefly: only_replica_misses_the_log
-    client-output-buffer-limit: large_replica_restarts large_primary_diverges
+    stays connected: replica_hangs_long
+    begins again: large_replica_restarts large_primary_diverges
   redis_sentinel:
     snapshot: primary_crashes
     subscribes: primary_is_cut_off
     failover-timeout: quick_fail_over
     too briefly: only_replica_misses_the_log
-    client-output-buffer-limit: large_replica_restarts large_primary_diverges
+    stays connected: replica_hangs_long
+    begins again: large_replica_restarts large_primary_diverges
   s3: {prefix: high_rate, all directions: two_regions, Access Point: dies}
   sqs: {only stand for: server_dies, receipt handle: web_is_late, in flight: high_rate}
 # For each kind: a case whose result depends on the product.

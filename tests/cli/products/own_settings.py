@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 import unittest
 
-from product_runs import IS_SAMPLE, NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, scenario_with
+from product_runs import IS_SAMPLE, NAPKIN, PRODUCTS, SOURCE, ignored_names, load, output_of, result_of, scenario_with
 
 LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
 SERVERS = {"ioredis": "redis", "lettuce": "redis", "node_postgres": "postgresql", "hikaricp": "postgresql",
@@ -89,7 +89,7 @@ class OwnSettings(unittest.TestCase):
             acting = {row["name"] for row in owner.get("settings", []) if "key" in row}
             others = {row["name"]: row["example"] for row in first_rows(owner)
                       if row["name"] not in acting and not row.keys() & {"when", "for"}}
-            others |= dict.fromkeys(owner.get("not_modelled", []) + owner.get("harmless", []), 1)
+            others |= dict.fromkeys(ignored_names(owner), 1)
             for setting in others:
                 with self.subTest(name=name, setting=setting):
                     text = " ".join(complaints(scenario(others, None)).split())

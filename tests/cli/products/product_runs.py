@@ -32,6 +32,11 @@ PRODUCTS = {path.stem: read_product(path.stem) for path in sorted(SOURCE.glob("m
 SYSTEMS = load((HERE / "systems.yaml").read_text(encoding="utf-8"))
 
 
+def ignored_names(owner: Tree) -> list[str]:
+    """The settings of a product or library that have no row."""
+    return owner.get("not_modelled", []) + [name for entry in owner.get("harmless", []) for name in entry["names"]]
+
+
 def merged(base: Any, above: Any) -> Any:
     if not isinstance(base, dict) or not isinstance(above, dict):
         return above

@@ -165,6 +165,7 @@ nginx:
   max_conns: 0
   worker_connections: 512
   worker_processes: 1
+  upstream.zone: unset
   least_conn: false
   ip_hash: false
   hash: unset
@@ -179,7 +180,8 @@ patroni:
   synchronous_mode_strict: false
   synchronous_node_count: 1
 postgresql: {statement_timeout: 0, max-rate: unset, synchronous_standby_names: "", synchronous_commit: "on",
-             wal_keep_size: 0, max_slot_wal_keep_size: unset, checkpoint_timeout: 5min}
+             wal_keep_size: 0, max_slot_wal_keep_size: unset, checkpoint_timeout: 5min, primary_slot_name: "",
+             wal_retrieve_retry_interval: 5s}
 rabbitmq:
   quorum_cluster_size: 3
   x-quorum-initial-group-size: 3
@@ -195,6 +197,7 @@ rabbitmq:
 rds_multi_az: {statement_timeout: 0}
 redis: {maxclients: 10000, maxmemory: 0, maxmemory-policy: noeviction}
 redis_cluster:
+  save: 3600 1 300 100 60 10000
   maxclients: 10000
   cluster-node-timeout: 15000
   cluster-require-full-coverage: "yes"
@@ -205,14 +208,20 @@ redis_cluster:
   repl-backlog-size: 1mb
   repl-diskless-sync: "yes"
   repl-diskless-sync-delay: 5
+  repl-timeout: 60
+  appendonly: "no"
 redis_sentinel:
+  save: 3600 1 300 100 60 10000
   maxclients: 10000
   down-after-milliseconds: 30000
+  failover-timeout: 180000
   min-replicas-to-write: 0
   min-replicas-max-lag: 10
   repl-backlog-size: 1mb
   repl-diskless-sync: "yes"
   repl-diskless-sync-delay: 5
+  repl-timeout: 60
+  appendonly: "no"
 s3:
   read_timeout: 60
   connect_timeout: 60

@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 import unittest
 
-from product_runs import HERE, NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, scenario_with
+from product_runs import HERE, NAPKIN, PRODUCTS, SOURCE, ignored_names, load, output_of, result_of, scenario_with
 
 LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
 OWNERS = PRODUCTS | LIBRARIES
@@ -33,7 +33,7 @@ def documented(owner):
 
 def defaults_of(owner):
     """A setting without a key gets the first value that its row keeps, and a name without a row gets 1."""
-    values = dict.fromkeys(OWNERS[owner].get("not_modelled", []) + OWNERS[owner].get("harmless", []), "1")
+    values = dict.fromkeys(ignored_names(OWNERS[owner]), "1")
     for row in reversed(rows_of(owner)):
         kept = [word for word, meant in row.get("means", {}).items() if meant == "keep" and "*" not in word]
         values[row["name"]] = kept[0] if kept and "key" not in row else row["example"]

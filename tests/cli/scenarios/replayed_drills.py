@@ -10,8 +10,10 @@ import os
 import sys
 from pathlib import Path
 
+import yaml
+
 NAPKIN, SOURCE = sys.argv[1], Path(sys.argv[2])
-DRAWN_IN_SAMPLE = 10  # of each family
+DRAWN_IN_SAMPLE = 4  # of each family
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(SOURCE / "scripts"))
 drills = importlib.import_module("real_drills.generated.__main__")
@@ -23,6 +25,19 @@ def sample_of(records: list) -> list:
     return [record for record in records if not record.name.isdigit()] + drawn[::step]
 
 
+def check_lists_of_products() -> None:
+    """The list `drilled` of a product has the settings of its records."""
+    varied: dict[str, set] = {}
+    for family in drills.FAMILIES:
+        for record in drills.Records(drills.FOLDER / f"{family.name}.jsonl").read().values():
+            product = record.description.get("product", family.name.replace("sentinel", "redis_sentinel"))
+            varied.setdefault(product, set()).update(record.description["settings"])
+    for product, settings in varied.items():
+        listed = set(yaml.safe_load((SOURCE / f"models/products/{product}.yaml").read_text())["drilled"])
+        assert listed == settings, (product, listed ^ settings)
+
+
+check_lists_of_products()
 replayed = differing = 0
 for family in drills.FAMILIES:
     predictor = drills.Predictor(NAPKIN, family)

@@ -148,6 +148,7 @@ FAULTS = {
     "pause": ([PAUSED, fault("pause", "web[0]")], [PAUSED]),
     "slow": ([fault("slow", "api", speed="10%")], [fault("slow", "web", speed="10%")]),
     "slow_link": ([fault("slow_link", "spare", by="50ms")], [fault("slow_link", "api", by="50ms")]),
+    "fail": ([fault("fail", "ids")], [fault("fail", "api", status=503)]),
     "degrade": ([fault("degrade", ["spare"], loss="50%")], [fault("degrade", ["api"], loss="100%")]),
     "isolate": ([fault("isolate", "spare")], [fault("isolate", "api")]),
     "partition": ([fault("partition", ["api", "ids"])], [CUT]),
