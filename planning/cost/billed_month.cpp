@@ -1,3 +1,7 @@
+// An autoscaled fleet is billed with its mean size. Arithmetic gives that size if the autoscaler
+// holds the utilisation at a target, and the load is steady or daily. Other controllers need a run.
+// Without one, the bill takes their sizes from the steady state, and calls them a guess.
+
 #include "planning/cost/billed_month.h"
 
 #include <algorithm>

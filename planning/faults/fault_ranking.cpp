@@ -1,3 +1,8 @@
+// Failures are ranked at a lower load if their trials would cost over 4M events in all. That load
+// is a tenth of the full one, or as little as 2% in a large system, but at least 400 requests a
+// second. There is no ranking below 1,600 requests a second, if users wait for their replies, or if
+// the load cannot be scaled.
+
 #include "planning/faults/fault_ranking.h"
 
 #include <algorithm>

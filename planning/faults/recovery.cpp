@@ -1,3 +1,8 @@
+// A burst has twice the load. It lasts 5 to 60 seconds, depending on the timeouts of the calls that
+// are retried, and at least 20 seconds in a system with a queue. The first look at the system is 10
+// seconds after the burst. A collapse is reported only after 20 to 90 seconds, so that retries can
+// end, and breakers and autoscalers can act. An unclear trend gets more time.
+
 #include "planning/faults/recovery.h"
 
 #include <algorithm>

@@ -1,3 +1,7 @@
+// While users suffer, a trial waits for a recovery for twice the longest timer of the system, and
+// for at least three minutes if the dead instance can be replaced. If a message is stuck at a dead
+// consumer, the trial waits up to two hours for the timeout of that consumer.
+
 #include "planning/faults/trial_course.h"
 
 #include <algorithm>

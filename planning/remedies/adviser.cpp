@@ -1,3 +1,7 @@
+// `why` tries no further remedy after 100M events. Once each objective has a remedy, it begins no
+// experiment that would probably end after 30M. If these remedies also do no harm, that limit is
+// 22.5M for the keys that the user wrote, and 15M for the others.
+
 #include "planning/remedies/adviser.h"
 
 #include <algorithm>

@@ -1,3 +1,8 @@
+// An experiment tries a number larger and smaller, and a choice with each other value that keeps
+// the structure of the system. It adds one word to a list of statuses, or removes one. It switches
+// a mechanism on if that is absent, and off otherwise. A time that is absent, or a word such as
+// `p99`, gets a quarter of the run, the median latency, and a time between the two.
+
 #include "planning/remedies/key_values.h"
 
 #include <algorithm>

@@ -1,3 +1,12 @@
+// Remedies rank by their largest harm, the smallest first. A remaining outage or overload counts as
+// 100%, a share that gets worse as its difference, lost work as its share, and any other harm as
+// 5%. A weaker guarantee comes after every harm of up to 10%.
+//
+// A remedy is dropped if a better one fixes the same objectives, and one of these holds:
+// - Its harm is over five times as large, and it is no cheaper or only dilutes a fault.
+// - It costs over ten times as much, and over $1,000 a month.
+// - It needs over ten times the hardware of a component, and the better one is free and harmless.
+
 #include "planning/remedies/remedy.h"
 
 #include <algorithm>

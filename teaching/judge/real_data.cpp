@@ -1,3 +1,6 @@
+// Each store that gets a write for each record must keep the records of all years, in each copy.
+// The judge checks only that there are enough writes, and not that a store keeps what they wrote.
+
 #include "teaching/judge/real_data.h"
 
 #include <algorithm>

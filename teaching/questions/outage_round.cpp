@@ -1,3 +1,9 @@
+// In the outage, the dependency refuses all calls, and is silent for the last 2 s. The recovery
+// lasts 10 s, or the longest time for which the question allows stale reads. At its end, all
+// accepted work must be done. A promise that allows a delay of less than a second must hold
+// throughout, but a limiter may let too many requests pass during the outage. For the last 3 s, all
+// caches are emptied, and confirmed data must still be readable.
+
 #include "teaching/questions/outage_round.h"
 
 #include <algorithm>
