@@ -261,7 +261,9 @@ Task<Endpoint*> Balancer::Machine::prepare_retry(Uplink& uplink,
   const bool stays =
       retry_.stays && std::ssize(failed.tried) < retry_.retries && !uplink.avoids(last);
   const To to = stays ? To::kSame : retry_.to;
-  const bool waits_first = failed.was_refused && retry_.stays && to != To::kSame;
+  const bool is_alone = to == To::kOther && uplink.available() <= 1 && !uplink.avoids(last);
+  // The choice follows the pause, in which the instance may be ejected.
+  const bool waits_first = failed.was_refused && (is_alone || (retry_.stays && to != To::kSame));
   if (waits_first) {
     co_await pause_before_retry(request);
   }

@@ -10,30 +10,10 @@ bool BalancerRetryKeys::allows_retry(const Failure& failure) const {
          (!within || failure.age < *within) && (failure.is_idempotent || !was_sent);
 }
 
-void declare(Declaration<BalancerRetryKeys>& keys) {
+namespace {
+
+void declare_next_instance(Declaration<BalancerRetryKeys>& keys) {
   using Keys = BalancerRetryKeys;
-  keys.about("How a balancer sends a failed request again");
-  keys.key("after", &Keys::after, failures_value())
-      .at_least(1)
-      .otherwise("[refused]")
-      .help("failures that cause a retry; time_out is the balancer's own timeout")
-      .setting();
-  keys.list_of("statuses", &Keys::statuses, status_value())
-      .help(
-          "the HTTP statuses of the verb fail that count as unavailable; a failure without a "
-          "status "
-          "always does; default: all from 500 on")
-      .design();
-  keys.count("retries", &Keys::retries)
-      .at_most(10000)
-      .otherwise("3")
-      .role(KeyRole::kRetries)
-      .help("attempts after the first one")
-      .setting()
-      .less("timeouts", "a short fault reaches the users")
-      .more("failures", "retries add load in an overload")
-      .usual("", "10k")
-      .lumps(Lumping::kSteady);
   keys.choice<Keys::To>("to",
                         &Keys::to,
                         {{"untried", Keys::To::kUntried},
@@ -59,6 +39,35 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
           "wait before a retry at the instance that has just refused the connection; with to: "
           "other, only if all others are out")
       .setting();
+}
+
+}  // namespace
+
+void declare(Declaration<BalancerRetryKeys>& keys) {
+  using Keys = BalancerRetryKeys;
+  keys.about("How a balancer sends a failed request again");
+  keys.key("after", &Keys::after, failures_value())
+      .at_least(1)
+      .otherwise("[refused]")
+      .help("failures that cause a retry; time_out is the balancer's own timeout")
+      .setting();
+  keys.list_of("statuses", &Keys::statuses, status_value())
+      .help(
+          "the HTTP statuses of the verb fail that count as unavailable; a failure without a "
+          "status "
+          "always does; default: all from 500 on")
+      .design();
+  keys.count("retries", &Keys::retries)
+      .at_most(10000)
+      .otherwise("3")
+      .role(KeyRole::kRetries)
+      .help("attempts after the first one")
+      .setting()
+      .less("timeouts", "a short fault reaches the users")
+      .more("failures", "retries add load in an overload")
+      .usual("", "10k")
+      .lumps(Lumping::kSteady);
+  declare_next_instance(keys);
   keys.duration("within", &Keys::within)
       .more_than("0s")
       .help("no retry begins after this time from the first attempt; default: no limit")

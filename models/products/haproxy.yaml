@@ -123,7 +123,7 @@ gaps:
   - what: >-
       A retry at the same server keeps its place under maxconn, whereas HAProxy frees that place unless the connection
       was refused. So a hung server gets further requests.
-    when: [retried_in_place and busy_max_requests]
+    when: [retried_in_place and with max_requests]
     worsens: [outage]
     by: 3x
     effect: the real HAProxy sends more than maxconn requests to a hung server while it retries there
@@ -208,7 +208,7 @@ settings:
   - {name: mode, means: {http: keep}, example: tcp}
   - {name: maxqueue, means: {"0": keep}, example: 10}
   - {name: slowstart, means: {"0": keep}, example: 30s}
-  - {name: hash-type, means: {"map-based*": keep, "consistent*": keep}, example: consistent}
+  - {name: hash-type, means: {"map-based*": keep, "consistent*": keep}, example: avalanche}
   - {name: option allbackups, means: {"true": keep}, example: false}
 not_modelled: [minconn, fullconn, fastinter, downinter, observe, on-error, error-limit, on-marked-down,
                pool-purge-delay, option tcp-check, nbthread]

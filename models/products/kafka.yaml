@@ -331,9 +331,9 @@ settings:
   - {name: unclean.leader.election.enable, means: {"false": keep}, example: true}
   - {name: retention.bytes, aliases: [log.retention.bytes], means: {"-1": keep}, example: 1073741824}
   - {name: cleanup.policy, aliases: [log.cleanup.policy], means: {delete: keep}, example: compact}
-  - {name: batch.size, means: {"0": ignore, "1": ignore, "#": keep}, example: 0}
-  - {name: num.network.threads, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
-  - {name: num.io.threads, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
+  - {name: batch.size, means: {"16384": keep, "0": ignore, "1": ignore, "#": keep}, example: 0}
+  - {name: num.network.threads, means: {"3": keep, "1": ignore, "2": ignore, "#": keep}, example: 1}
+  - {name: num.io.threads, means: {"8": keep, "1": ignore, "2": ignore, "#": keep}, example: 1}
   - {name: socket.send.buffer.bytes, means: {"102400": keep, "1048576": keep, "-1": keep}, example: 4096}
   - {name: socket.receive.buffer.bytes, means: {"102400": keep, "1048576": keep, "-1": keep}, example: 4096}
   - {name: socket.request.max.bytes, means: {"104857600": keep}, example: 1024}

@@ -88,6 +88,11 @@ gaps:
   - what: Writes wait for all of synchronous_node_count, whereas Patroni lowers it to the standbys that are left.
     when: [with acknowledgements and replicas > 2 and continued_alone]
     worsens: []
+  - what: A dead synchronous standby stalls the writes for half of loop_wait, whereas it really takes up to all of it.
+    when: [continued_alone and peer_refused]
+    worsens: [outage]
+    by: 2x
+    effect: a real Patroni can take a whole loop_wait to release a dead standby, and not only half
   - what: A restart in place has no limit, whereas Patroni has primary_start_timeout.
     when: [led_after_restart and came_back_from_fault]
     worsens: []

@@ -187,7 +187,7 @@ settings:
      means: {1GB: keep, "0.*": ignore, "*GB": keep, "1024": keep, 1024MB: keep, "2048": keep, 2048MB: keep,
              "4096": keep, 4096MB: keep}}
   - {name: wal_level, means: {replica: keep, logical: keep, hot_standby: keep, archive: keep}, example: minimal}
-  - {name: max_replication_slots, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: max_replication_slots, means: {"10": keep, "0": ignore, "#": keep}, example: 0}
 not_modelled: [max_standby_streaming_delay]
 harmless:
   - names: [superuser_reserved_connections]

@@ -42,8 +42,8 @@ keeps:
     why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      Without maxmemory-policy, a full cache evicts, whereas the default of Redis is noeviction, which rejects writes.
-      Its volatile policies evict only keys that expire, and its LRU takes samples.
+      A full cache evicts unless you write a policy that does not, whereas the default of Redis is noeviction, which
+      rejects writes. Its LRU takes samples.
     when: [evicted]
     worsens: []
   - what: Idle connections do not count against the limit of connections.
@@ -63,13 +63,16 @@ settings:
   - {name: maxmemory-policy, key: policy, example: allkeys-lfu,
      means: {allkeys-lru: lru, volatile-lru: lru, allkeys-lfu: lfu, volatile-lfu: lfu, allkeys-random: fifo,
              volatile-random: fifo, volatile-ttl: fifo, noeviction: keep}}
+  # The volatile policies evict only keys that expire.
+  - {name: maxmemory-policy, key: evicts, unless: ttl, example: noeviction,
+     means: {noeviction: "false", "volatile-*": "false", "*": keep}}
   - {name: maxmemory-policy, key: evicts, means: {noeviction: "false", "*": keep}, example: noeviction}
   - {name: io-threads, means: {"1": keep}, example: 4}
   - {name: appendfsync, means: {everysec: keep, "no": keep}, example: always}
   - {name: timeout, means: {"0": keep}, example: 300}
-  - {name: auto-aof-rewrite-percentage, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: auto-aof-rewrite-percentage, means: {"100": keep, "0": ignore, "#": keep}, example: 0}
   - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
-  - {name: maxmemory-samples, means: {"1": ignore, "2": ignore, "#": keep}, example: 1}
+  - {name: maxmemory-samples, means: {"5": keep, "1": ignore, "2": ignore, "#": keep}, example: 1}
 not_modelled: [client-output-buffer-limit]
 harmless:
   - names: [appendonly, save, no-appendfsync-on-rewrite]

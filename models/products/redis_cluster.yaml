@@ -184,6 +184,10 @@ gaps:
     by: 2s
     one_server: true
     effect: the real redis-py gives up sooner in a failover, so more commands fail
+  - what: A rollback returns the moved slots at once, whereas Redis must migrate their keys back, which takes as long.
+    when: [took_pieces_back]
+    worsens: [moving]
+    effect: a real Redis needs as long to move the slots back as it took to move them
   - what: >-
       A move of slots goes on after a node fails, whereas redis-cli stops, and an operator must repair the open slot.
     when: [phase_begun and refused, phase_begun and suspected, phase_begun and came_back_from_fault]
@@ -242,11 +246,11 @@ settings:
   - {name: appendonly, key: resumes, implied: true, means: {"yes": "false", "*": keep}, example: "yes"}
   - {name: cluster-allow-reads-when-down, means: {"no": keep}, example: "yes"}
   - {name: cluster-replica-validity-factor, aliases: [cluster-slave-validity-factor], means: {"0": keep}, example: 10}
-  - {name: auto-aof-rewrite-percentage, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: auto-aof-rewrite-percentage, means: {"100": keep, "0": ignore, "#": keep}, example: 0}
   - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
   - {name: replica-read-only, aliases: [slave-read-only], means: {"yes": keep}, example: "no"}
   - {name: save, key: resumes, implied: true, means: {"true": "false", "*": keep}, example: 60 1}  # "true" matches ""
-  - {name: cluster-migration-barrier, means: {"0": ignore, "#": keep}, example: 0}
+  - {name: cluster-migration-barrier, means: {"1": keep, "0": ignore, "#": keep}, example: 0}
 not_modelled: [client-output-buffer-limit]
 harmless:
   - names: [no-appendfsync-on-rewrite]

@@ -28,7 +28,7 @@ class Part:
 PARTS = {
     "examples": Part("`shows` of the help and of the short incidents", shows.examples),
     "shows": Part("`shows` of all scenarios, if off by more than 3%", shows.records, True, shows.scenarios),
-    "reference": Part("docs/reference and docs/scenarios.md", reference.pages),
+    "reference": Part("the generated pages of docs/reference", reference.pages),
     "schema": Part("scenarios/napkin.schema.json", reference.schema),
     "sample": Part("the output in README.md", transcripts.sample),
     "manual": Part("the output in the tutorial, the guides and the recipes", manual.records, files=manual.pages),
@@ -41,8 +41,8 @@ PARTS = {
     "plans": Part("the output in the guides on planning and calibration", manual.slow_records, True, manual.slow_pages),
     "faults": Part("the table in docs/reference/drills.md", faults.records, True),
     "availability": Part("the table of availability in docs/accuracy.md", availability.records, True),
-    "verdicts": Part("the coverage of objectives in docs/method.md", coverage.of_objectives, True),
-    "coverage": Part("the coverage of reported values in docs/method.md", coverage.of_values, True),
+    "verdicts": Part("the coverage of objectives in tests/coverage", coverage.of_objectives, True),
+    "coverage": Part("the coverage of reported values in tests/coverage", coverage.of_values, True),
     "answers": Part("tests/cli/verdicts/study/answers.csv; its test allows a fifth more events", answers.records, True),
     "instructions": Part("tests/bench/instructions.csv; --check allows 5% more", instructions.records, True),
 }

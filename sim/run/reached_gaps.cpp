@@ -129,7 +129,10 @@ class TakenPaths {
     const auto meets_a_condition = [&](std::size_t one) {
       return std::ranges::any_of(gap.when, [&](const GapCondition& condition) {
         return std::ranges::all_of(condition.terms, [&](const auto& term) {
-          return holds(term, one) && !(only_events && term.name.starts_with("busy_"));
+          using Kind = GapCondition::Term::Kind;
+          const bool is_of_key = term.kind == Kind::kWithKey || term.kind == Kind::kWithoutKey;
+          return holds(term, is_of_key ? part : one) &&
+                 !(only_events && term.name.starts_with("busy_"));
         });
       });
     };

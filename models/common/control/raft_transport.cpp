@@ -64,9 +64,9 @@ bool RaftServer::leaves_behind(const Raft::Message& message) {
     return false;
   }
   Peer& peer = peer_of(message.to);
-  const std::uint64_t entries = append == nullptr ? peer.entries : append->previous_index;
-  const bool is_stale = entries > 0 && machine_.is_too_far_behind(entries);
-  peer.began_empty = entries == 0 || (peer.began_empty && is_stale);
+  const bool is_stale = peer.entries > 0 && machine_.is_too_far_behind(peer.entries);
+  const bool is_empty = (append == nullptr ? peer.entries : append->previous_index) == 0;
+  peer.began_empty = is_empty || (peer.began_empty && (is_stale || peer.entries == 0));
   return is_stale && !peer.began_empty;
 }
 

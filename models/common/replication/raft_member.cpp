@@ -273,9 +273,14 @@ std::uint64_t RaftMember::bytes_of(const Content& entry) const {
 
 bool RaftMember::is_too_far_behind(std::uint64_t entries) const {
   const ReplicationKeys& keys = rules_.replication;
-  return !keys.resyncs && entries < log_.end.records &&
-         (!fits_log_size(log_, {entries}) ||
-          (keys.log_length && std::cmp_greater(log_.end.records - entries, *keys.log_length)));
+  const bool is_behind =
+      !keys.resyncs && entries < log_.end.records &&
+      (!fits_log_size(log_, {entries}) ||
+       (keys.log_length && std::cmp_greater(log_.end.records - entries, *keys.log_length)));
+  if (is_behind) {
+    note_path(host(), "stayed_behind");
+  }
+  return is_behind;
 }
 
 /// Without `log_length`, and within `log_size`, the image stands for the entries that the server

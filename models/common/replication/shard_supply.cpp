@@ -167,6 +167,7 @@ Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined, bool resume
   const bool is_empty = joined.status == Status::kUnavailable;
   const bool has_diverged = joined.status == Status::kNotFound && !keys.rewinds;
   if (!is_empty && !keys.resyncs && !reaches_back_to(from) && !resumes) {
+    note_path(host(), "stayed_behind");
     co_return Reply::failed(Status::kTimeout);
   }
   if (is_empty || has_diverged || !resumes) {

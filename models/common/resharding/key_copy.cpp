@@ -130,27 +130,7 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     }
     const auto& batch = reply.content.as<KeyBatch>();
     Source& source = sources_[flow.from];
-    if (batch.progress.rows < source.progress.rows) {
-      meter.begin(host().kernel().now(), meter.stream().bytes, 0);
-    }
-    note_progress(flow, batch.progress);
-    fetched_ += batch.rows;
-    lanes->paid =
-        batch.is_complete ? 0 : std::max(lanes->paid + skipped - batch.paid * batch.size, 0.0);
-    if (skipped > 0) {
-      source.skipped_rows -= skipped;
-      meter.interrupt();
-    }
-    is_behind = !batch.is_complete && batch.load() == lanes->rows;
-    if (is_behind) {
-      lanes->on_trip(host().kernel().now() - since);
-    }
-    if (source.complete_since < Time{0} &&
-        (batch.progress.rows > 0 || batch.is_complete || is_behind)) {
-      meter.note(host().kernel().now(),
-                 batch.rows * batch.size * map().plan.row_bytes,
-                 first_bytes(map(), flow, batch.progress.rows));
-    }
+    is_behind = note_batch(flow, batch, *lanes, {since, skipped});
     source.due_at = add_checked(host().kernel().now(), pause_after(flow, batch));
     if (batch.is_final && digest_of(flow) != batch.digest) {
       ++differences_;
@@ -168,6 +148,34 @@ Task<void> KeyMover::copy(KeyFlow flow) {
   if (job_ == job) {
     job_ = {};  // it begins again if this member leads again
   }
+}
+
+/// Counts a batch that has arrived. True if it was full, so that further lanes may help.
+bool KeyMover::note_batch(const KeyFlow& flow, const KeyBatch& batch, CopyLanes& lanes, Trip trip) {
+  Source& source = sources_[flow.from];
+  CopyMeter& meter = meters_[{job_.copies, flow.from}];
+  if (batch.progress.rows < source.progress.rows) {
+    meter.begin(host().kernel().now(), meter.stream().bytes, 0);
+  }
+  note_progress(flow, batch.progress);
+  fetched_ += batch.rows;
+  lanes.paid =
+      batch.is_complete ? 0 : std::max(lanes.paid + trip.skipped - batch.paid * batch.size, 0.0);
+  if (trip.skipped > 0) {
+    source.skipped_rows -= trip.skipped;
+    meter.interrupt();
+  }
+  const bool is_behind = !batch.is_complete && batch.load() == lanes.rows;
+  if (is_behind) {
+    lanes.on_trip(host().kernel().now() - trip.since);
+  }
+  if (source.complete_since < Time{0} &&
+      (batch.progress.rows > 0 || batch.is_complete || is_behind)) {
+    meter.note(host().kernel().now(),
+               batch.rows * batch.size * map().plan.row_bytes,
+               first_bytes(map(), flow, batch.progress.rows));
+  }
+  return is_behind;
 }
 
 void KeyMover::note_progress(const KeyFlow& flow, const CopyProgress& progress) {

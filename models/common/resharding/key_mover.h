@@ -120,6 +120,12 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
     double skipped_rows = 0;       // that the next batch takes along for a jump of the calendar
   };
 
+  /// The fetch of one batch.
+  struct Trip {
+    Time since{0};
+    double skipped = 0;  ///< see Source::skipped_rows
+  };
+
   [[nodiscard]] std::size_t shard() const { return member_.shard(); }
 
   void adopt(const Content& map);
@@ -167,6 +173,10 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   void begin_copies();
   [[nodiscard]] Task<void> copy(KeyFlow flow);
   [[nodiscard]] Task<Time> pause_until(Time end, KeyFlow flow, bool is_throttled);
+  [[nodiscard]] bool note_batch(const KeyFlow& flow,
+                                const KeyBatch& batch,
+                                CopyLanes& lanes,
+                                Trip trip);
   void note_progress(const KeyFlow& flow, const CopyProgress& progress);
   [[nodiscard]] Task<Reply> fetch(KeyFlow flow, BatchRoom room);
   [[nodiscard]] bool has_piece(const Source& source) const;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/component/component.h"
+#include "sim/net/model_path.h"
 #include "sim/net/turns.h"
 #include "sim/net/world.h"
 
@@ -75,6 +76,9 @@ Task<void> ShardMaps::lead() {
       next->began_at = map().stage == ShardMap::Stage::kSettled ? next->decided_at : map().began_at;
       const bool gives_up =
           map().stage == ShardMap::Stage::kStop && next->stage == ShardMap::Stage::kRead;
+      if (next->rolls_back && next->piece > 0) {
+        note_path(control().host(), "took_pieces_back");
+      }
       const bool is_new_phase = next->stage != map().stage || next->step != map().step;
       if (co_await control().commit(*this, Content::of(*next)) && is_new_phase) {
         record_decision(control().host().region(),

@@ -32,7 +32,8 @@ Duration longest_of(const Law& law) {
 
 bool recovers_soon(const ReplicationKeys& keys) {
   const Duration delays = longest_of(keys.promotion_takes) + longest_of(keys.discovery_takes) +
-                          longest_of(keys.restart_takes) + keys.step_down_after;
+                          longest_of(keys.restart_takes) + keys.step_down_after +
+                          keys.fail_over_pause + keys.silent_timeout + keys.reconnect_every;
   return (!keys.fails_over() || keys.fail_over_after <= kFailOverMax) && delays <= kFailOverMax;
 }
 
@@ -64,6 +65,9 @@ std::vector<TrialChoice> replication_trials() {
 /// replaced has all writes.
 std::vector<Tolerance> tolerances_of(const ReplicationKeys& replication,
                                      const std::vector<std::string>& promises) {
+  if (!replication.resyncs && (replication.log_length || replication.log_size)) {
+    return {{.recovers = false}};  // any absence may leave a replica behind for good
+  }
   if (replication.replicas > 1 && replication.acknowledgements >= replication.replicas) {
     return {{.recovers = false}};  // no write ends even without a fault
   }

@@ -284,8 +284,17 @@ void Cache::limit_jump(JumpLimit& limit) const {
 void Cache::report_filling(Notices& notices) const {
   const CacheMemoryKeys& keys = options_.memory;
   const CacheCounts sum = counts();
-  const auto has_refused = [](const auto& one) { return one->counts().refused > 0; };
-  if (options_.evicts || sum.gained <= 0 || std::ranges::any_of(servers_, has_refused)) {
+  std::int64_t refused = 0;
+  for (const auto& server : servers_) {
+    refused += server->counts().refused;
+  }
+  if (refused > 0) {
+    notices.add(NoticeCode::kRejections,
+                name(),
+                worded("{cache} was full, and refused {puts} puts because it evicts nothing",
+                       {{"cache", name()}, {"puts", refused}}));
+  }
+  if (options_.evicts || sum.gained <= 0 || refused > 0) {
     return;
   }
   const auto room = static_cast<double>(keys.memory.value_or(keys.capacity) * options_.replicas);

@@ -318,10 +318,23 @@ void Sql::add_stocks(Time now, std::vector<Stock>& stocks) {
   }
 }
 
+bool Sql::has_left_replica_behind() const {
+  return std::ranges::any_of(members(), [this](const auto& one) {
+    return one->host().region().decisions().has_path(this, "stayed_behind");
+  });
+}
+
 void Sql::report_notices(Notices& notices) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;
   ShardedStore::report_notices(notices);
+  if (has_left_replica_behind()) {
+    notices.add(NoticeCode::kAdvice,
+                name(),
+                worded("A replica of {store} has missed more than the log keeps, and gets no new "
+                       "copy, so it confirms no write; a larger log would have covered its absence",
+                       {{"store", name()}}));
+  }
   std::int64_t scattered = 0;
   for (const auto& one : members()) {
     scattered += one->scattered();

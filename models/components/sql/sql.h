@@ -84,6 +84,7 @@ class Sql final : public ShardedStore {
   [[nodiscard]] Reading violations() const override;
 
  private:
+  [[nodiscard]] bool has_left_replica_behind() const;
   friend void declare(Measures<Sql>& measures);
   friend void declare_storage(Measures<Sql>& measures);
 

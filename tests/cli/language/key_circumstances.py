@@ -32,6 +32,8 @@ REPLICATED = [".shards=1", ".replicas=2", ".fail_over_after=500ms", "components.
 BROKERS = [".brokers=3", ".replicas=3", ".fail_over_after=500ms", ".lag_max=500ms"]
 MANY_ROWS = [".disk=flash", ".rows=1M", "components.users.key={uniform: {low: 0, high: 20k}}"]
 PRIMARY_DIES = 'timeline=[{at: 1s, kill: "NAME.shard[0].primary", for: 3s}]'
+REPLICA_RESTARTS = 'timeline=[{at: 1s, kill: "NAME.shard[0].node[1]", for: 0.5s}]'
+ONE_FAILS = 'timeline=[{at: 1s, fail: "web[0]", status: 503, for: 1s}]'
 WORKER_DIES = 'timeline=[{at: 1s, kill: "workers[0]", for: 1s}]'
 SCRIPT = """local kept = {}
 function pick(all) return all[with.last and #all or 1] end
@@ -370,6 +372,23 @@ CIRCUMSTANCES = {
                       'timeline=[{at: 1s, kill: "NAME.shard[0].node[1]", for: 1s}]'],
     r"^sql\.log_time": [".replicas=2", ".replication=async", ".log_size=1kB",
                         'timeline=[{at: 1s, kill: "NAME.shard[0].node[1]", for: 0.5s}]'],
+    r"^balancer\.retry\.statuses": ["PARENT.after=[unavailable]", ONE_FAILS],
+    r"^balancer\.eject\.statuses": ["PARENT.after=[unavailable]", ONE_FAILS],
+    r"^balancer\.retry\.stays": ["PARENT.to=other", ".eject_for=0s", 'timeline=[{at: 1s, kill: "web[0]", for: 1s}]'],
+    r"^balancer\.spills_to": [".max_requests=1", ".balance=url_hash", ".backups=1"],
+    r"^balancer\.processes": ['timeline=[{at: 1s, kill: "web[0]", for: 3s}]'],
+    r"^cache\.evicts": [".capacity=5"],
+    r"^sql\.resumes": [*REPLICATED, ".replication=async", ".copy_after=1s", REPLICA_RESTARTS],
+    r"^sql\.resyncs": [*REPLICATED, ".replication=async", ".log_size=1kB", REPLICA_RESTARTS],
+    r"^sql\.disconnect_after": [*REPLICATED, ".replication=async", ".log_size=1kB", ".copy_after=1s",
+                                'timeline=[{at: 0.2s, pause: "NAME.shard[0].node[1]", for: 2s}]'],
+    r"^sql\.reconnect_every": [*REPLICATED, ".replication=async",
+                               'timeline=[{at: 1s, crash: "NAME.shard[0].primary"}]'],
+    r"^sql\.silent_timeout": [*REPLICATED, ".replication=semi_sync", ".acknowledge_timeout=1ms",
+                              'timeline=[{at: 1s, pause: "NAME.shard[0].node[1]", for: 2s}]'],
+    r"^sql\.fail_over_pause": [*REPLICATED, ".replication=async",
+                               'timeline=[{at: 0.5s, pause: "NAME.shard[0].node[1]", for: 1.5s}, '
+                               '{at: 0.6s, kill: "NAME.shard[0].primary"}]'],
     r"^sql\.rewinds": [*REPLICATED, ".replication=async", ".rows=100k",
                        'timeline=[{at: 1s, isolate: "NAME.shard[0].node[1]", for: 0.5s}, '
                        '{at: 1.4s, kill: "NAME.shard[0].primary", for: 2s}]'],

@@ -48,6 +48,7 @@ PHASES = {
     "fault_ends": "timeline.for key_value.hints_max server.log_length,log_size,log_time",
     "reaction": """server.fail_over_after,heartbeat_every,acknowledge_timeout,demote_after,step_down_after
         server.promotion_takes,discovery_takes,restart_takes,lag_max
+        server.disconnect_after,reconnect_every,silent_timeout,fail_over_pause
         sql.fail_over_after,heartbeat_every,acknowledge_timeout,demote_after key_value.heartbeat,eject_for
         queue.fail_over_after,heartbeat_every,after_crash,restart_takes,lag_max queue.consumers.silent_for
         queue.consumers.group.session_timeout client.eject_for,learns_after client.check.every

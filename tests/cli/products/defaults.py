@@ -48,7 +48,8 @@ ONLY_WITHOUT_RAFT = {
     "queue": "control in_sync_min lag_max flush_every page_cache return_leaders_every",
     "sql": "control promote acknowledgements acknowledge_timeout demote_after promotion_takes discovery_takes "
            "step_down_after empty_primary fencing heartbeats_wait restart_takes needs_all_shards rewinds copy_after "
-           "in_sync_min lag_max switchover releases_standby log_time",
+           "in_sync_min lag_max switchover releases_standby log_time resumes reconnect_every disconnect_after "
+           "silent_timeout fail_over_pause",
 }
 # Further uses, for the values that cannot act in the typical one.
 OTHER_USES: dict[str, Tree] = {

@@ -5,7 +5,7 @@ cases:
   few_places: {it: {max_conns: 1}, web: {on: {page: [{wait: 500ms}]}}}
   at_random: {it: {balance: random}}
   full_web_hangs: {it: {maxconn: 1, timeout server: 1s, retry-on: response-timeout}, web: {replicas: 1},
-                   timeline: [{at: 1s, pause: "web[0]"}]}
+                   users: {timeout: 5s}, timeline: [{at: 1s, pause: "web[0]"}]}
   errors_at_random: {it: {balance: random}, timeline: [{at: 2s, fail: "web[0]"}]}
   long_attempt: {it: {timeout: 300ms, retry: {within: 100ms}}, timeline: [{at: 1s, pause: "web[0]"}]}
   busy: {it: {cores: 1}, timeline: [{at: 1s, slow: it, speed: 0.02%}]}
@@ -41,6 +41,10 @@ cases:
   primary_dies_in_a_move:
     it: {rows: 100k}
     timeline: [{at: 2s, do: it.reshard, with: {shards: 4}}, {at: 3s, kill: "it.shard[0].primary"}]
+  move_is_rolled_back:
+    it: {rows: 100k}
+    timeline: [{at: 2s, do: it.reshard, with: {shards: 4}}, {at: 4s, do: it.roll_back}]
+  synchronous_standby_dies: {it: {synchronous_mode: true}, timeline: [{at: 1s, kill: "it.shard[0].node[1]"}]}
   two_regions: {regions: {east: {}, west: {}}, it: {regions: [east, west]}}
   web_dies: {web: {replicas: 10}, timeline: [{at: 2s, kill: "web[0]"}]}
   haproxy_retries_503: {it: {retry-on: "503"}, web: {on: {page: [{fail: unavailable}]}}}
@@ -73,7 +77,7 @@ cases:
     it: {replicas: 3, synchronous_mode: true, synchronous_node_count: 2}
     timeline: [{at: 2s, kill: "it.shard[0].node[1]"}]
   only_replica_misses_the_log:
-    it: {log_length: 5, min-replicas-to-write: 1, min-replicas-max-lag: 3}
+    it: {log_length: 5, min-replicas-to-write: 1, min-replicas-max-lag: 3, disconnect_after: 0s}
     timeline: [{at: 2s, pause: "it.shard[0].node[1]", for: 8s}]
   large_data: {it: {rows: 10M}}
   large_replica_restarts:
@@ -133,6 +137,7 @@ gaps:
     primary_start_timeout: primary_crashes
     etcd is down: control_dies
     real switchover: primary_hands_over
+    half of loop_wait: synchronous_standby_dies
     synchronous_node_count: second_standby_dies
   postgresql: {superusers: few_connections, keeps waiting: primary_hangs, a tool: replica_misses_the_log,
                as with ANY: one_of_two_standbys_hangs, max_wal_size: replica_misses_much_log}
@@ -150,6 +155,7 @@ gaps:
     Lettuce: primary_hangs
     split vote: quick_fail_over
     open slot: primary_dies_in_a_move
+    migrate their keys back: move_is_rolled_back
     too briefly: only_replica_misses_the_log
     stays connected: replica_hangs_long
     begins again: large_replica_restarts large_primary_diverges

@@ -98,7 +98,7 @@ class OwnSettings(unittest.TestCase):
 
     def test_only_a_setting_that_can_turn_a_verdict_is_a_doubt(self):
         for settings, is_doubt in (({"limit_req": "zone=one"}, True), ({"proxy_buffering": "off"}, True),
-                                   ({"proxy_next_upstream": "error http_404"}, True),
+                                   ({"proxy_next_upstream": "error http_403"}, True),
                                    ({"proxy_buffering": "on"}, False), ({"sendfile": "on"}, False)):
             result = output_of(scenario_with("nginx", {"it": settings}), "run", "--json")
             self.assertEqual("ignored_setting" in result, is_doubt, settings)
@@ -113,7 +113,7 @@ class OwnSettings(unittest.TestCase):
                              result_of(scenario)["fingerprint"], name)
 
     def test_words_mean_what_they_do_in_the_product(self):
-        for name, own, keys in (("haproxy", {"balance": "random(2)"}, {"balance": "power_of_two_choices"}),
+        for name, own, keys in (("haproxy", {"balance": "random(2)"}, {"balance": "ring_two_choices"}),
                                 ("haproxy", {"maxconn": 8, "timeout queue": 0}, {"maxconn": 8}),
                                 ("patroni", {"synchronous_mode": "on"}, {"replication": "semi_sync"})):
             self.assertEqual(values_of(scenario_with(name, {"it": own})), values_of(scenario_with(name, {"it": keys})))

@@ -47,6 +47,7 @@ class Redis(unittest.TestCase):
         strict = {"maxmemory-policy": "noeviction"}
         self.assertEqual(values(puts()), [0])
         self.assertAlmostEqual(values(puts(**strict))[0], 300, delta=2)
+        self.assertAlmostEqual(values(puts(**{"maxmemory-policy": "volatile-lru"}))[0], 300, delta=2)
         roomy = puts(ttl="4s", **strict)
         self.assertEqual((values(roomy), roomy["warnings"]), ([0], []))
         self.assertAlmostEqual(values(puts(ttl="10s", **strict))[0], 200, delta=10)
