@@ -21,6 +21,8 @@ BY_KEY = {
     r"\.engine\.\w+\.pool$": ["1MiB", "3MB"],
     r"\.b_tree\.log$": ["64KiB"],
     r"\.retry\.after$": ["[rate_limited]"],
+    r"\.statuses$": ["[500]"],
+    r"\.disconnect_after$": ["1min"],
     r"\.connections\.name$": ["shared"],
     r"^(?!station)\w+\.order$": ["processor_sharing"],
     r"\.check\.timeout$": ["100us"],
