@@ -1,4 +1,4 @@
-"""The pages of the topics of `napkin help`. What several topics have alike stands once, and they link to it."""
+"""The pages of the topics of `napkin help`. Text that several topics share is written once, and they link to it."""
 
 import re
 import textwrap

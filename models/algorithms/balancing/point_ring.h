@@ -15,7 +15,7 @@ namespace napkin::algorithms {
 /// The place on the ring is Call::hash, which makes it a consistent hash. Or the places are drawn
 /// at random, and the less loaded server wins. Unlike in PowerOfChoices, all draws may hit the same
 /// server, so a hung one keeps getting calls. So few points give uneven shares: two servers of
-/// weight 1 get 41% and 59%.
+/// weight 1 get 43% and 57%.
 ///
 /// O(n). Source: the behaviour of HAProxy 2.6 with `hash-type consistent` and `balance random`.
 ///

@@ -263,7 +263,7 @@ class ShardMember final : public StoreMember, private HostListener {
   std::array<Time, ShardAddresses::kNumbersMax> buffers_until_{};
   std::uint32_t refusing_ = 0;   // bit n: replica n has refused its last message
   std::uint32_t strangers_ = 0;  // bit n: replica n has followed an earlier process of this primary
-  bool starts_as_primary_ = false;  // it has crashed in that role, and nobody has told it otherwise
+  bool starts_as_primary_ = false;  // it crashed as the primary, and has not stepped down since
   bool has_restarted_ = false;      // and has not followed a primary since
   bool has_refused_ = false;        // since its last accepted write
   std::deque<Time> written_at_;     // of the last records, which some replica has not applied

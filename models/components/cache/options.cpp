@@ -88,7 +88,6 @@ void declare_misses(Declaration<CacheOptions>& keys) {
       .setting();
   keys.boolean("evicts", &Options::evicts)
       .otherwise("true")
-      .acts_unless("hit_ratio")
       .help("false: a full server refuses a put as overloaded, until objects expire or are deleted")
       .setting()
       .to("true", "failures", "objects may vanish before they expire");
