@@ -1,13 +1,14 @@
 // Changes single values in the text of a scenario. All other letters stay, and with them comments, order and layout.
 import {Lexer, isCollection, isMap, isPair, isScalar, isSeq, parseDocument} from 'yaml';
 import type {Node, Pair, YAMLMap, YAMLSeq} from 'yaml';
-import {giveOwnNames, withOwnNames} from '../workplace/common_names.ts';
+import {giveOwnNames, shortFormsIn, withOwnNames} from '../workplace/common_names.ts';
+import type {PlacedForm} from '../workplace/common_names.ts';
 import {appended, endOf, endOfLine, endOfPair, pairOf} from '../workplace/edits.ts';
 import type {Edit} from '../workplace/edits.ts';
 import type {Files} from '../workplace/program.ts';
 import {valueAt} from '../workplace/schema.ts';
 import type {Path} from '../workplace/schema.ts';
-import {Design} from './design.ts';
+import {Design, isWithin} from './design.ts';
 import {expanded, isKeys, keysIn, listIn, resolved, valueOf, written} from './values.ts';
 import type {Keys, Value} from './values.ts';
 
@@ -58,26 +59,13 @@ export class Draft {
 
   /** An inherited value is overridden. An alias, a parameter or an inherited list is copied first. */
   set(path: Path, value: Value): void {
-    const {node, depth} = this.nearest(path);
-    const here = path.slice(0, depth);
-    if (depth === path.length || !isMap(node)) {
-      return this.replace(here, changed(this.get(here), path.slice(depth), value)!);
-    }
-    // A key merges only with an inherited map.
-    const inherited = resolved(this.file, {...this.files, [this.file]: this.text});
-    const list = path.findIndex((step, index) => index > depth
-      && (typeof step === 'number' || typeof valueAt(inherited, path.slice(0, index)) === 'string'));
-    const end = list < 0 ? path.length : list;
-    const whole = changed(this.get(path.slice(0, end)), path.slice(end), value);
-    const inner = changed({}, path.slice(depth + 1, end), whole)!;
-    const key = String(path[depth]);
-    if (node.items.length === 0 && depth > 0) return this.replace(here, {[key]: inner});
-    const rest = node.flow ? ` ${written(inner)}` : block([...here, key], inner, this.indentAt(startOf(node)));
-    this.apply(appended(this.text, node, `${written(key)}:${rest}`));
+    this.writeOut(path);
+    this.put(path, value);
   }
 
   /** Puts a value into a list, by default at its end. */
   insert(path: Path, value: Value, index = listIn(this.get(path)).length): void {
+    this.writeOut(path);
     const list = this.nodeAt(path);
     if (!isSeq(list) || list.items.length === 0) {
       if (typeof this.get(path) === 'string') throw new Refusal('This list is a parameter. Change it in the YAML.');
@@ -92,6 +80,7 @@ export class Draft {
 
   /** An inherited key becomes null, which removes it. */
   remove(path: Path): void {
+    this.writeOut(path);
     const [above, step] = [path.slice(0, -1), path.at(-1)!];
     const parent = this.nodeAt(above);
     if (this.get(path) == null) return;
@@ -124,15 +113,14 @@ export class Draft {
       this.apply(appended(this.text, node, indented(nested, this.indentAt(startOf(node))).trimStart()));
     } else {
       this.set(target, this.get(path)!);
-      const start = this.lineStart(this.positionOf(target));
-      const comments = [...new Lexer().lex(lines)].filter(token => /^#.*$/.test(token)).map(one => `${one}\n`);
-      this.apply({from: start, insert: indented(comments.join(''), this.text.slice(start).match(/^ */)![0])});
+      this.keepComments(lines, target);
     }
     this.remove(extent);
   }
 
   /** Exchanges an item of a list with the next one. The comments in their lines move with them. */
   swap(path: Path, index: number): void {
+    this.writeOut(path);
     if (!isSeq(this.nodeAt(path))) this.set(path, this.get(path)!);
     const list = this.nodeAt(path) as YAMLSeq;
     const [one, next] = [index, index + 1].map(at =>
@@ -146,6 +134,22 @@ export class Draft {
     const key = isMap(parent) && pairOf(parent, String(path.at(-1)))?.key;
     if (key) this.apply({from: startOf(key), to: endOf(key), insert: written(name)});
     if (this.get(path) != null) throw new Refusal('This name comes from another file or an alias. Change it there.');
+  }
+
+  /**
+   * Writes out the short forms on the way to `path`, so that the text has the keys that `get` finds there. The other
+   * forms stay, unless the kind or the product changes, because their meaning depends on it.
+   */
+  writeOut(path: Path): void {
+    const isInTheWay = ({path: above, keys, written: long}: PlacedForm) => {
+      const [step, map] = [String(path[above.length]), this.nodeAt(above)];
+      return isWithin(path, above) && isMap(map) && keys.every(key => map.has(key))
+        && (['kind', 'like'].includes(step) || keys.includes(step) || Object.hasOwn(long, step));
+    };
+    const form = shortFormsIn(valueOf(this.text), this.get([])).find(isInTheWay);
+    if (!form) return;
+    this.replaceForm(form);
+    this.writeOut(path);
   }
 
   /** Where the text has this path, or the nearest one above it. */
@@ -165,6 +169,53 @@ export class Draft {
       return index < 0 ? [] : isPair(item) ? [String(item.key), ...below(item.value)] : [index, ...below(item)];
     };
     return below(this.nodeAt([]));
+  }
+
+  private put(path: Path, value: Value): void {
+    const {node, depth} = this.nearest(path);
+    const here = path.slice(0, depth);
+    if (depth === path.length || !isMap(node)) {
+      return this.replace(here, changed(this.get(here), path.slice(depth), value)!);
+    }
+    // A key merges only with an inherited map.
+    const inherited = resolved(this.file, {...this.files, [this.file]: this.text});
+    const list = path.findIndex((step, index) => index > depth
+      && (typeof step === 'number' || typeof valueAt(inherited, path.slice(0, index)) === 'string'));
+    const end = list < 0 ? path.length : list;
+    const whole = changed(this.get(path.slice(0, end)), path.slice(end), value);
+    const inner = changed({}, path.slice(depth + 1, end), whole)!;
+    const key = String(path[depth]);
+    if (node.items.length === 0 && depth > 0) return this.replace(here, {[key]: inner});
+    const rest = node.flow ? ` ${written(inner)}` : block([...here, key], inner, this.indentAt(startOf(node)));
+    this.apply(appended(this.text, node, `${written(key)}:${rest}`));
+  }
+
+  /** A new key takes the place of an old one. A map that is there already gets the further keys. */
+  private replaceForm({path, keys, written: long}: PlacedForm): void {
+    const map = () => this.nodeAt(path) as YAMLMap;
+    const spare = keys.filter(key => !Object.hasOwn(long, key));
+    const add = (place: Path, value: Value): void => isKeys(value) && this.nodeAt(place)
+      ? Object.entries(value).forEach(([key, one]) => add([...place, key], one)) : this.put(place, value);
+    for (const [key, value] of Object.entries(long)) {
+      const old = keys.includes(key) ? key : map().has(key) ? undefined : spare.shift();
+      if (old === undefined) {
+        add([...path, key], value);
+        continue;
+      }
+      const pair = pairOf(map(), old)!;
+      const lines = this.text.slice(startOf(pair.value), endOfPair(pair)).trimEnd();
+      if (old !== key) this.apply({from: startOf(pair), to: endOf(pair.key), insert: key});
+      this.replace([...path, key], value);
+      this.keepComments(lines, [...path, key]);
+    }
+    for (const key of spare) this.cut(map(), map().items.indexOf(pairOf(map(), key)!));
+  }
+
+  /** Puts the comments of some former lines above the line of `path`. */
+  private keepComments(lines: string, path: Path): void {
+    const start = this.lineStart(this.positionOf(path));
+    const comments = [...new Lexer().lex(lines)].filter(token => /^#.*$/.test(token)).map(one => `${one}\n`);
+    this.apply({from: start, insert: indented(comments.join(''), this.text.slice(start).match(/^ */)![0])});
   }
 
   private nearest(path: Path): {node: unknown, depth: number} {
@@ -247,5 +298,17 @@ export class Draft {
       throw new Refusal('This change would break the file, for example an alias in it. Make it in the YAML.');
     }
     this.text = text;
+  }
+}
+
+/** The text with the long form of a setting as of `--set`, for `settingEdit`. Unchanged if that would break it. */
+export function withLongForm(text: string, setting: string, file: string, files: Files): string {
+  const draft = new Draft(text, file, files);
+  try {
+    draft.writeOut(draft.design.pathOf(setting.split('=')[0]));
+    return draft.text;
+  } catch (error) {
+    if (error instanceof Refusal) return text;
+    throw error;
   }
 }

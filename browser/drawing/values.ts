@@ -90,7 +90,9 @@ export function expanded(path: string, files: Files): Keys {
   const data = resolved(path, files);
   const {components = null, groups = null, params} = data;
   const compound = Object.entries(keysIn(params)).filter(([, value]) => value && typeof value === 'object');
-  return {...data, ...keysIn(withOwnNames(substituted({components, groups}, Object.fromEntries(compound))))};
+  const parts = keysIn(withOwnNames(substituted({components, groups}, Object.fromEntries(compound))));
+  const whole = {...data, ...parts};
+  return withOwnNames(whole, undefined, whole);
 }
 
 /** The file at `path` over its bases. A group with `from` also gets the components of that file. */

@@ -2,8 +2,9 @@
 // layout stay.
 import {isMap, isNode, isScalar, isSeq, parseDocument} from 'yaml';
 import type {Node, Pair, YAMLMap, YAMLSeq} from 'yaml';
-import {giveOwnNames} from './common_names.ts';
+import {giveOwnNames, shortFormsIn} from './common_names.ts';
 import type {Files} from './program.ts';
+import {valueAt} from './schema.ts';
 
 export interface Edit {
   from: number;
@@ -73,13 +74,21 @@ function parameterOf(name: string, node: unknown): Parameter[] {
     ? [{name, value: String(node.value), from: node.range![0], to: node.range![1]}] : [];
 }
 
+/** A short form such as `rps: 100` also takes a rate in the place of its value. */
+function loadOf(name: string, component: YAMLMap): Parameter[] {
+  const rateIn = (data: unknown) => valueAt(data, ['arrivals', 'poisson']);
+  const form = shortFormsIn(component.toJSON()).find(({path, written}) => path.length === 0 && rateIn(written));
+  if (!form) return parameterOf(name, component.getIn(['arrivals', 'poisson'], true));
+  return parameterOf(name, component.get(form.keys[0], true)).map(one => ({...one, value: String(rateIn(form.map))}));
+}
+
 /** The parameters with a single value, and the rates of arrivals that are written without a parameter. */
 export function parametersOf(text: string): Parameter[] | undefined {
   const root = rootOf(text);
   const pairsOf = (map: unknown) => isMap(map) ? map.items : [];
   return root && [...pairsOf(root.get('params', true)).flatMap(({key, value}) => parameterOf(String(key), value)),
     ...pairsOf(root.get('components', true)).flatMap(({key, value}) =>
-      parameterOf(`load of ${String(key)}`, isMap(value) && value.getIn(['arrivals', 'poisson'], true)))];
+      isMap(value) ? loadOf(`load of ${String(key)}`, value) : [])];
 }
 
 /** Replaces the value of a key with a script: as a literal block, or in quotes between braces. */

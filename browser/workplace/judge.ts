@@ -1,5 +1,6 @@
 // The tab "Report": judges the scenario with `napkin check`, and shows the report with its replay. A click on a server
 // writes a fault into the timeline. A short run follows each change of the drawing by itself.
+import {withLongForm} from '../drawing/draft.ts';
 import {listIn, resolved, written} from '../drawing/values.ts';
 import {currentView} from '../drawing/views.ts';
 import {html} from '../report/dom.ts';
@@ -179,8 +180,12 @@ export class Judge {
       text = edited(text, edit);
     }
     const end = at + Math.min(AFTERMATH_SECONDS, 0.4 * this.seconds);
-    const longer = end > this.seconds && !desk.work.lesson && settingEdit(text, `run.duration=${Math.ceil(end)}s`);
-    desk.editor.replace(longer ? edited(text, longer) : text);
+    if (end > this.seconds && !desk.work.lesson) {
+      text = withLongForm(text, 'run.duration', `${desk.work.name}.yaml`, desk.files);
+      const longer = settingEdit(text, `run.duration=${Math.ceil(end)}s`);
+      if (longer) text = edited(text, longer);
+    }
+    desk.editor.replace(text);
     void this.run({moment: {view: this.moment.view, t: at, play: true}});
   }
 

@@ -1,6 +1,6 @@
 // Tells which key or value of a scenario is at the cursor, also while the text is incomplete.
 import {isMap, isScalar, isSeq, parseDocument} from 'yaml';
-import {giveOwnNames} from './common_names.ts';
+import {giveOwnNames, withOwnNames} from './common_names.ts';
 import type {Path} from './schema.ts';
 
 export interface Place {
@@ -40,5 +40,5 @@ export function placeAt(text: string, position: number): Place | undefined {
   const root = parseDocument(before + CURSOR + (isLoneWord ? ':' : '') + after, {schema: 'failsafe'}).contents;
   giveOwnNames(root);
   const found = search(root, []);
-  return found && {...found, data: plain(root)};
+  return found && {...found, data: withOwnNames(plain(root))};
 }

@@ -1,4 +1,5 @@
 // The column of a lesson or an interview, beside the editor.
+import {withLongForm} from '../drawing/draft.ts';
 import {button, html} from '../report/dom.ts';
 import type {Interview, Lesson} from './contents.ts';
 import {settingEdit} from './edits.ts';
@@ -104,6 +105,7 @@ export class Teaching {
 
   private apply(setting: string): void {
     const {desk} = this.parts;
+    desk.editor.replace(withLongForm(desk.work.text, setting, `${desk.work.name}.yaml`, desk.files));
     const edit = settingEdit(desk.work.text, setting, desk.contents.files);
     if (!edit) return notify('Your scenario no longer has the place for our solution. Reset the scenario first.');
     desk.editor.edit(edit);

@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 const {outputFiles: [bundle]} = createRequire(`${root}build/node/package.json`)('esbuild').buildSync({
   stdin: {
     contents: ['actions', 'deeds', 'design', 'draft', 'meanings', 'replies', 'trials',
-      ...['common_names', 'edits', 'rows', 'schema'].map(name => `../workplace/${name}`)]
+      ...['common_names', 'edits', 'rows', 'schema', 'short_forms'].map(name => `../workplace/${name}`)]
       .map(name => `export * from './${name}.ts';`).join(''),
     resolveDir: `${root}browser/drawing`,
   },
@@ -186,6 +186,114 @@ test('an edit finds a key under its common name, also in a base', () => {
   assert.equal(edited(heir, draft => draft.set(['components', 'web', 'replicas'], '4'), files), heir.replace(3, 4));
   assert.deepEqual(page.eventEdit(COMMON, '{}', 'a.yaml', {}), {from: COMMON.indexOf(']\nslo'), insert: ', {}'});
   assert.match(page.eventEdit(heir, '{}', 'a.yaml', files).insert, /timeline:\n {2}- \{time: 5s/);
+});
+
+const SHORT = `napkin: 1
+name: shop
+params: {tries: 2}
+duration: 10s  # all
+run: {seed: 1}
+components:
+  users: {kind: client, rps: 100, keys: 10k, calls: front.get}
+  front: {kind: lb, targets: web, check: 5s}
+  web:
+    kind: service
+    cpus: 4  # each
+    on:
+      get: [{call: near.get, on_miss: {call: db.read, retries: "{tries}"}}]
+      put: [{call: jobs}]
+      mail: [{work: {uniform: [1ms, 2ms]}}]
+  near: {kind: redis, hit_ratio: 0.9}
+  db: {like: postgres, read_replicas: 2}
+  jobs:
+    kind: queue
+    consumers:
+      call: web.mail  # slow
+      retries: 3
+timeline: [{at: 5s, slow: "web[0]", factor: 3}]
+`;
+const LONG = `napkin: 1
+name: shop
+params: {tries: 2}
+run: {seed: 1, duration: 10s}
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, key: {uniform: {low: 0, high: 9999}}, calls: front.get}
+  front: {kind: balancer, to: [web.get, web.put, web.mail], check: {every: 5s}}
+  web:
+    kind: service
+    cores: 4
+    on:
+      get: [{call: near.get, not_found: [{call: db.read, retry: {retries: "{tries}"}}]}]
+      put: [{call: jobs.publish}]
+      mail: [{work: {uniform: {low: 1ms, high: 2ms}}}]
+  near: {kind: cache, like: redis, hit_ratio: 90%}
+  db: {like: postgresql, replicas: 3, read_from: replicas}
+  jobs: {kind: queue, consumers: [{call: web.mail, attempts: 4}]}
+timeline: [{at: 5s, slow: "web[0]", speed: 33.3333%}]
+`;
+const designOf = (text, files) => new page.Design('a.yaml', {...files, 'a.yaml': text});
+page.learnProducts([{name: 'postgresql', kind: 'sql'}]);
+
+test('the rows of a table end before its short forms', () => {
+  assert.deepEqual(page.rowsOf('a | b c\nshort_forms:\n  - {match: {d|e: f}}\n'), [[['a'], ['b', 'c']]]);
+});
+
+test('short forms are drawn as their long forms, also in a base', () => {
+  const drawn = ({data, parts, links, flows}) =>
+    [{...data, extends: ''}, parts.map(({kind}) => kind), links.map(({path, to}) => [path, to.id]), flows.length];
+  assert.deepEqual(drawn(designOf(SHORT)), drawn(designOf(LONG)));
+  assert.deepEqual(drawn(designOf('extends: b.yaml', {'b.yaml': SHORT})), drawn(designOf(LONG)));
+});
+
+test('the page can apply each rule for a short form', () => {
+  const samples = {'': '1ms', count: '3', number: '2', fraction: '0.5', rate: '5/s', duration: '1s', text: 'a',
+    queue: 'queue', service: 'service', list: ['a'], map: {call: 'a'}};
+  const sample = pattern => Array.isArray(pattern) ? pattern.map(sample) : typeof pattern === 'object'
+    ? Object.fromEntries(Object.entries(pattern).map(pair => pair.map(sample)))
+    : samples[pattern.match(/^\{\w+:(\w+)\}$/)?.[1]]
+      ?? pattern.split('|').at(-1).replace(/\{\w+:?(\w*)\}/g, (_, type) => samples[type]);
+  const components = new Map(['queue', 'service'].map(kind => [kind, {kind, operations: ['get']}]));
+  assert.ok(page.SHORT_FORMS.length > 0);
+  for (const {in: places, match, write} of page.SHORT_FORMS) {
+    const form = page.longFormOf(sample(match), places.split(' '), {components});
+    assert.deepEqual(Object.keys(form?.map ?? {}), Object.keys(write), JSON.stringify(match));
+  }
+});
+
+test('a form without a single meaning stays for napkin to refuse', () => {
+  for (const keys of [{kind: 'clients', retries: '3', backoff: '1s'}, {kind: 'clients', arrivals: '100'},
+    {kind: 'sql', read_replicas: '2', replicas: '2'}, {kind: 'clients', arrivals: '{unknown}'}]) {
+    assert.deepEqual(page.withOwnNames(keys), keys);
+  }
+});
+
+test('an edit of a short form means the same as that of its long form', () => {
+  const language = new page.Language(SCHEMA);
+  const {data, parts, links} = designOf(LONG);
+  for (const edit of [
+    ...page.textsIn(data, []).flatMap(([, path]) => path.at(-1) === 'kind' || path[0] === 'params' ? []
+      : [draft => draft.remove(path), draft => draft.set(path, path.at(-1) === 'like' ? 'mysql' : 'x.y')]),
+    ...links.map(link => draft => page.removeLink(draft, link)),
+    ...parts.flatMap(({id}) => [(draft, design) => page.renamePart(draft, design, design.part(id), 'other'),
+      (draft, design) => page.removePart(draft, design.links, design.part(id))]),
+    ...['users', 'near', 'front'].map(id =>
+      (draft, design) => page.changeKind(draft, language, design.part(id), 'sql')),
+    (draft, design) => page.connect(draft, language, design.part('jobs'), ['db.write']),
+    (draft, design) => page.movePart(draft, design.part('near'), design.part('web')),
+    draft => draft.swap(['components', 'front', 'to'], 0),
+  ]) {
+    const text = edited(SHORT, edit);
+    assert.deepEqual(designOf(text).data, designOf(edited(LONG, edit)).data, text);
+  }
+});
+
+test('an edit writes out only the short form in its way, and comments stay', () => {
+  for (const [address, old, next] of [['web.cores', 'cpus: 4', 'cores: 8'],
+    ['db.replicas', 'read_replicas: 2', 'replicas: 8, read_from: replicas'],
+    ['jobs.consumers[0].attempts', /consumers:[^]*retries: 3/,
+      '# slow\n    consumers: [{call: web.mail, attempts: 8}]'],
+  ]) assert.equal(edited(SHORT, (draft, design) => draft.set(design.pathOf(address), '8')), SHORT.replace(old, next));
+  assert.match(page.withLongForm(SHORT, 'run.duration=20s', 'a.yaml', {}), /2\}\nrun: \{seed: 1, duration: 10s\}/);
 });
 
 test('a script stays intact beside other changes, and a policy can take its place', () => {

@@ -132,6 +132,7 @@ test('completion knows the place of the cursor', () => {
     [`${web}ti|\n`, 'timeline', 'components'],
     [`${web}    rep|\n    cores: 2\n`, 'replicas', 'cores'],
     [`${web}  rows: {kind: sql, rep|}\n`, 'replication', 'balance'],
+    [`${web}  rows: {kind: postgres, rep|}\n`, 'replication', 'balance'],
     [`${web}  rows: {kind: sql, replication: |}\n`, 'semi_sync', 'round_robin'],
     [`${web}  rows:\n    kind: |\n`, 'sql', 'kind'],
     [`${web}  hot: {kind: cache, like: |}\n`, 'redis', 'sql'],
@@ -163,6 +164,16 @@ test('a slider has round steps around its value', () => {
   const shares = page.stepsAround('65%');
   assert.deepEqual([shares[0], shares.includes('65%'), shares.at(-1)], ['7%', true, '100%']);
   assert.deepEqual(['ring', '0', '1e9 x'].map(page.stepsAround), [[], [], []]);
+});
+
+test('a short form of a load has the slider of its long form', () => {
+  const loadsIn = text => page.parametersOf(text).map(({name, value}) => [name, value]);
+  for (const load of ['arrivals: {poisson: 100/s}', 'arrivals: 100/s', 'rate: 100/s', 'rps: 100', 'qps: 100']) {
+    const text = `components: {users: {kind: client, ${load}}}`;
+    assert.deepEqual(loadsIn(text), [['load of users', '100/s']], load);
+    assert.deepEqual(loadsIn(applied(text, {...page.parametersOf(text)[0], insert: '0.5/s'})),
+      [['load of users', '0.5/s']], load);
+  }
 });
 
 test('a link is read from an address or a text, and a damaged one is refused', async () => {
