@@ -108,8 +108,8 @@ reference: payments/reference.yaml
 
 edition_2:
   story: |
-    Buyers make 50M payments a day. A bank charges their cards in about 100 ms, and declines some. A buyer repeats a payment that gets no reply. A confirmed payment is charged exactly once, and a declined one is not confirmed.
-    10,000 equally busy sellers read their balances 100M times a day. A balance is the number of the seller's payments. It shows a confirmed payment after 2 s, or after 10 s if a server fails. 99% of the payments take less than 500 ms, and 99% of the balances less than 50 ms.
+    Buyers make 50M payments a day. A bank charges their cards in about 100 ms, and declines some. Most buyers repeat a payment that gets no reply, but some never return. A confirmed payment is charged exactly once, and a declined one is not confirmed.
+    10,000 equally busy sellers read their balances 100M times a day. A balance is the number of the seller's payments. It shows a confirmed payment after 2 s, or after 10 s if a server fails. If the bank has charged a card, the seller gets the payment in that time even if the buyer has left. 99% of the payments take less than 500 ms, and 99% of the balances less than 50 ms.
     The books keep 200 bytes of each payment for a year. The archive of older payments is not your task.
   estimates:
     - {ask: "How many payments arrive in a second?", value: "{50M / 1d}", because: "The load is small; the faults are the problem."}
@@ -120,18 +120,61 @@ edition_2:
   real: {bytes: 200B, keys: 10k, zipf: 0, data: {of: pay, items: 18.25G, keys: 10k}}
   kinds:
     ledger: {sets: {work: {exponential: 200us}}}    # a replica must apply all bookings on one core
-  params: {times: 10, early_buyers: 1, forgetful: 0, buyer_ids: 1G}
+  params:
+    times: 10
+    early_buyers: 1
+    forgetful: 0
+    buyer_ids: 1G
+    leaving: 0                                      # 1: some buyers try only once
+    last_try: 3400ms                                # so that no later payment hides a lost one
+    booked: [wrong_answers(charges_booked) == 0]
   components:
     buyers: {users: "{buyer_ids}"}
     early: {arrivals: {poisson: "{40/s * early_buyers}"}}
     fans: {arrivals: {poisson: "{30/s * hot}"}}
+    debtor:                                         # its user is no number that a buyer can have
+      requests: [{call: debtor.try_card, as: declined}]
+      on: {try_card: [{call: design.pay, user: 1G, on: {conflict: [{return: conflict}]}}]}
+    leavers:                                        # their sellers are 200 to 219, and the bank reads the seller from user
+      kind: clients
+      belongs_to: test
+      region: mobile
+      key: {uniform: {low: 200, high: 220}}
+      arrivals: {poisson: "{100/s * leaving}", spikes: [{at: "{last_try}", for: 1min, times: 0}]}
+      calls: leavers.pay_once
+      on: {pay_once: [{call: design.pay, user: 2G + key, value: {uniform: {low: 1T, high: 2T}}}]}
+    auditors:
+      kind: clients
+      belongs_to: test
+      key: {uniform: {low: 200, high: 220}}
+      arrivals: {poisson: "{40/s * leaving}", spikes: [{at: 0s, for: 14s, times: 0}]}
+      requests: [{call: design.balance, as: audit}]
+      retry: *retry
     bank:
       on:
         charge:
           - {wait: {p50: 80ms, p99: 200ms}}
-          - branch: [{when: user == 0, steps: [{return: conflict}]}, {steps: []}]
+          - branch: [{when: user == 1G, steps: [{return: conflict}]}, {steps: []}]
           - {call: known.add, as: is_new}
-          - branch: [{when: "is_new + {forgetful} > 0", steps: [{call: cards.show}]}, {steps: []}]
+          - branch:
+              - {when: "is_new + {forgetful} == 0", steps: []}
+              - {when: user >= 2G, steps: [{call: cards.owe, key: user - 2G}]}
+              - steps: [{call: cards.show}]
+    cards: {on: {owe: [{return: ok}]}}
+    charges_booked: {kind: checker, promise: count, stale_for: "{within}", writes: [cards.owe], reads: [auditors.audit]}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   50M payments a day                                | peak        | Two cores for all requests
+  #   A confirmed payment is charged                    | away        | flawed/assume_paid.yaml
+  #   It is charged once, although its buyer repeats it | bad_network | With a new key for each attempt, the bank charges twice
+  #   A declined payment is not confirmed               | answers     | Confirms a declined card
+  #   A balance is the number of the seller's payments  | bad_network | A counter credits a repeated payment twice
+  #   It has no payment without a charge                | away        | Credits a payment whose buyer has left, without asking the bank
+  #   It shows a payment after 2 s                      | answers     | Books each payment three seconds later
+  #   Or after 10 s if a server fails                   | parts       | With asynchronous copies
+  #   Even if the buyer has left                        | no_return   | Charges and books, without a record before the charge
+  #   Even then after a long outage                     | away        | The reminder of an unfinished payment gives up
+  #   Payments and balances are fast                    | day         | A balance adds up 20 accounts, one after another
+  #   The books keep each payment for a year            | years       | Without books, the balance is the length of a list
   rounds:
     answers:
       params: {buyer_ids: 1000}                     # so that some buyers pay a second time
@@ -149,7 +192,18 @@ edition_2:
       hints:
         - A counter or a list of the newest payments is no record of each payment.
         - The kind ledger keeps each transaction, and the balance of each account.
-    away: {params: {within: 2s}}                    # so that payments are due during the outage
+    no_return:
+      title: Buyers who never return
+      about: >-
+        All servers stop for a second, while the bank charges some cards. These buyers do not try again. In the end, their
+        sellers have as many payments as the bank has charged.
+      params: {within: 10s, leaving: 1}
+      run: {duration: 17s}
+      lose: {of: everything, at: 3400ms, for: 1s}
+      expect: [failed(audit) == 0, "{booked}"]
+    away:
+      params: {within: 2s, leaving: 1, last_try: 6s}    # so that payments are due during the outage
+      expect: ["{right}", "{booked}"]
     new_bank:
       title: A bank without keys
       about: A new bank ignores the key, and charges for each call. The line to the buyers loses 5% of its messages.
@@ -161,8 +215,11 @@ edition_2:
       hints:
         - Your design must recognise a repeated payment before it calls the bank.
         - The kind idempotency_keys has begin, complete and abandon. Use the number of the payment as the key.
-  budget: $2400
-  par: $1700
+  budget: $4200
+  par: $1900
+  wrap_up:
+    - Each night, the bank sends a list of its charges. What do you do about one that your books lack?
+    - Why does each booking in a ledger have two sides?
   reference: payments/real.yaml
   checks:
     lost_write:
@@ -191,9 +248,20 @@ edition_2:
       rounds: [answers]
       says: &wrong_balance A balance was not the number of the seller's payments.
       hints:
-        - Credit the seller once for each payment, and only after the ok of the bank. All servers must share these books.
+        - Credit the seller once for each payment, after the ok of the bank and within 2 s. All servers must share these books.
         - The kind ledger keeps each transaction, and the balance of each account.
     wrong_balance: {of: [wrong_answers(balances_right)], says: *wrong_balance}
+    forgotten_charge:
+      of: [missing_answers(charges_booked)]
+      says: The bank charged a buyer who then left, and the seller never got the payment.
+      hints:
+        - A payment can fail between the bank and the books. Without its buyer, only a record from before the charge can finish it.
+        - Put the payment into a queue before you call the bank. Its consumer must go on trying for as long as an outage lasts.
+        - The consumer calls the bank with the same key, so nobody is charged twice. After an ok, it credits the seller.
+    uncovered_payment:
+      of: [wrong_answers(charges_booked)]
+      says: A seller kept a payment that the bank never charged.
+      hints: [Credit the seller only after the ok of the bank.]
     declined:
       of: [wrong_answers(none_declined)]
       says: A payment was confirmed although the bank declines its card.

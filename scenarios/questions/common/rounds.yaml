@@ -23,6 +23,7 @@ rounds:
     about: An ordinary day, with the objectives for latency and errors.
     expect: "{fast}"
     hints:
+      - A request is slow if it waits for a free core, or for too many timers and calls in a row.
       - Multiply the rate of each operation by its CPU time. The product is the number of busy cores.
       - Each call to another server takes up to 4 ms, because it may cross zones. Count the calls in a row.
   answers:

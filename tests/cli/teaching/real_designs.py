@@ -5,6 +5,9 @@ real_size/QUESTION.yaml lists changes of the reference, each with a round, its v
 A wrong design also has `hint`, a pattern of its first hint, which must be about its own flaw.
 A change with `round: all` is another right design, which must pass each round.
 A change with `corrected: true` guards the correction of a wrong result, so CI must judge it.
+A change with `search: false` tests only its round and its first hint. The search for a last hint can take a minute.
+A comment in the question lists the promises of its story as "PROMISE | ROUND | DESIGN". Each of these designs must be a
+change that misses this round, or a file in flawed/ that named_flaws.py judges in it.
 
 day:       the reference in the round `day`, and the corrected changes.
 reference: the reference in all rounds, and the corrected changes.
@@ -21,6 +24,7 @@ from pathlib import Path
 import yaml
 
 NAPKIN, MODE, QUESTION = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
+HERE = Path(__file__).resolve().parent
 assert MODE in ("day", "reference", "all", "hints"), MODE
 
 
@@ -77,17 +81,32 @@ def mistakes_of_reference(seed):
     yield from (f"the reference, {one['name']}: {one['text']}" for one in verdict["rounds"] if one["verdict"] != "met")
 
 
+def cases_of_question():
+    """As nodes, the changes keep words such as `on`, which YAML 1.1 would read as true."""
+    cases = yaml.compose((HERE / "real_size" / f"{QUESTION}.yaml").read_text(encoding="utf-8"))
+    return [{key.value: value for key, value in node.value} for node in cases.value]
+
+
+def mistakes_of_promises():
+    question = (HERE.parents[2] / "scenarios/questions" / f"{QUESTION}.yaml").read_text(encoding="utf-8")
+    flaws = (HERE / "named_flaws.py").read_text(encoding="utf-8")
+    missed = {(case["round"].value, case["about"].value) for case in cases_of_question()
+              if case["verdict"].value == "missed"}
+    missed |= {(name, f"flawed/{file}.yaml") for file, name in re.findall(r'\("(\w+)", "(\w+)"', flaws)}
+    for promise, name, design in re.findall(r"^ *# +(.+?) +\| (\w+) +\| (.+)$", question, flags=re.M):
+        if (name, design) not in missed:
+            yield f'{promise}: no test shows that "{design}" misses {name}'
+
+
 def mistakes(seed):
+    yield from mistakes_of_promises()
     if MODE == "day":
         [day] = judge("reference.yaml", "--seed", seed, "--round", "day")["rounds"]
         if day["verdict"] != "met":
             yield f"the reference, day: {day['text']}"
     elif MODE != "hints":
         yield from mistakes_of_reference(seed)
-    # As nodes, the changes keep words such as `on`, which YAML 1.1 would read as true.
-    cases = yaml.compose((Path(__file__).parent / "real_size" / f"{QUESTION}.yaml").read_text(encoding="utf-8"))
-    for node in cases.value:
-        case = {key.value: value for key, value in node.value}
+    for case in cases_of_question():
         is_whole = case["round"].value == "all"
         if MODE in ("day", "reference") and "corrected" not in case:
             continue
@@ -95,7 +114,8 @@ def mistakes(seed):
         design.value += case["change"].value if "change" in case else []
         Path(folder, "design.yaml").write_text(yaml.serialize(design), encoding="utf-8")
         if MODE == "hints":
-            yield from mistakes_of_hints(case, seed) if case["verdict"].value == "missed" else []
+            is_searched = case["verdict"].value == "missed" and "search" not in case
+            yield from mistakes_of_hints(case, seed) if is_searched else []
             continue
         only = [] if is_whole else ["--round", case["round"].value]
         hint = case["hint"].value if case["verdict"].value == "missed" and seed == "1" else ""
