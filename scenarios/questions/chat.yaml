@@ -1,7 +1,7 @@
 napkin: 1
 extends: common/rounds.yaml
 name: Chat
-about: Deliver each message to a group in order, and keep the history.
+about: Deliver each message to a group, and keep its history in order.
 
 story: |
   10M users send 20 messages a day, each to a group of three. A message has 100 bytes, and is kept for five years. Each confirmed message reaches the phones of the group within 3 s, or within 12 s after a fault. The messages of a group appear in their order.
@@ -100,30 +100,86 @@ reference: chat/reference.yaml
 
 edition_2:
   story: |
-    10M users send 20 messages a day, each to one of 10M groups of three. A tenth of them are online at once. On an ordinary day, all groups are equally active. A message has 100 bytes, and is kept for five years. Each confirmed message reaches the phones of the group within 3 s, or within 12 s after a fault. The messages of a group appear in their order.
-    A phone hides a message that it has shown before, but repeats must be rare while nothing fails. Users open the history as often as they write; it has each confirmed message after the same time. 99% of the messages are confirmed within 150 ms, also while the receivers have no signal. 99% of the histories load within 50 ms.
+    10M users send 20 messages a day, each to one of 10M groups of three. A tenth of them are online at once, and the others may stay away for days. On an ordinary day, all groups are equally active. A message has 100 bytes, and is kept for five years. Each confirmed message reaches the online members of its group within 3 s, or within 12 s after a fault.
+    A phone sorts the messages by their numbers. It hides one that it has shown before, but repeats must be rare while nothing fails. Users open the history as often as they write; it has each confirmed message after the same time, in order. Members who were offline catch up there. 99% of the messages are confirmed within 150 ms, also while the receivers have no signal. 99% of the histories load within 50 ms.
   offers:
     phones.deliver: >-
       Shows the value on the phone that user names. The network takes 20 ms each way. Call it directly, or through
       WebSocket servers: the operation push of a push_service, which does not wait for the phone.
     phones.receipt: Waits for the receipt of that phone after a push. It fails if the value has not arrived.
+    status.read: >-
+      With keys, those of these users who are online, as a list. For one key, not_found if that user is offline. A user
+      who has lost the signal or the connection for some seconds is still online.
   kinds:
     push_service:
       sets: {users: 300, connected: 300, push: 50us, connect: 200us}
       defaults:
         reconnect_after: {uniform: {low: 100ms, high: 1s}}
         client: {check: {every: 1s}, timeout: 1s}
-  params: {times: 30, members: 3}
+    inboxes: &structure
+      role: store
+      sets: {work: {exponential: 500us}, disk: flash}
+      defaults: {fail_over_after: 2s, acknowledge_timeout: 4.2s, fencing: true}
+    presence: *structure
+    mobile_push: {}
+  params:
+    times: 30
+    members: 3
+    users: 300                                      # the first 300 are online
+    testing: 0                                      # 1: the tester writes instead of the users
   real: {bytes: 100B, keys: 10M, zipf: 0, online: 1M, data: {of: send, items: 365G, keys: 10M}}
   components:
     crowd: {key: 0, arrivals: {poisson: "{1000/s * hot}"}}    # the group of the chatterbox
-    groups: {followers: "{members}"}
+    groups: {users: "{users}", followers: "{members}"}
+    status: {kind: sql, belongs_to: test, region: outside, rows: 300, read: 0s}    # a row for each online user
+    tester:                                         # its requests fail if a message is refused or missing
+      kind: clients
+      belongs_to: test
+      users: 300
+      arrivals: {poisson: "{77/s * testing}"}
+      requests: [{call: tester.reaches_group, share: 80%}, {call: tester.stays_in_history, share: 20%}]
+      timeout: 10s
+      on:
+        reaches_group:
+          - &number {set: {message: now / 1us}}
+          - &send {call: design.send, value: message, retry: "{retry}"}
+          - {wait: "{within}"}
+          - {call: groups.followers, as: members}
+          - for_each_of: members
+            steps: [{branch: [{when: item < 300, steps: [{call: phones.receipt, user: item, value: message}]}, {steps: []}]}]
+        stays_in_history:
+          - *number
+          - *send
+          - {wait: "{within}"}
+          - {call: design.history, as: page, retry: "{retry}"}
+          - for_each_of: page                       # a call has rounded the message down
+            steps: [{branch: [{when: item > message - 1 and item <= message, steps: [{return: ok}]}, {steps: []}]}]
+          - {fail: unavailable}
+    all_shown: {in_order: false}                    # the phones sort
     phones:
       on:
+        deliver:
+          - branch: [{when: user >= 300, steps: [{fail: unavailable}]}, {steps: []}]
+          - {call: seen.add, key: value, as: is_new}
+          - branch: [{when: "is_new > {testing}", steps: [{call: phones.show}]}, {steps: []}]    # all_shown knows no tester
         receipt:
           - call: seen.contains
             key: value
             not_found: [{wait: 10ms}, {call: seen.contains, key: value, not_found: [{return: unavailable}]}]
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   A tenth of the users are online at once | peak        | Two small servers for all connections
+  #   The others may stay away for days       | offline     | Delivers in order, and waits for each member
+  #   A message is kept for five years        | years       | Without shards
+  #   It reaches the online members           | bad_network | WebSockets without receipts
+  #   Also those who had no signal            | no_signal   | Takes a member without a connection for offline
+  #   Also after the loss of a server         | parts       | One copy confirms a message
+  #   Repeats are rare                        | day         | Each message is pushed three times
+  #   Also while members are offline          | offline     | Delivers in any order, until all members have the message
+  #   The history has a message after 3 s     | answers     | A cache keeps a history for a minute
+  #   It is in order                          | answers     | The history begins with its oldest message
+  #   Members who were offline catch up there | offline     | Stores a message only when it delivers it
+  #   Messages and histories are fast         | day         | The sender waits for each phone in turn
+  #   Also while the receivers have no signal | no_signal   | Without its queue
   rounds:
     day:
       about: An ordinary day, with the objectives for latency and errors. Phones get few repeats.
@@ -138,7 +194,7 @@ edition_2:
     peak:
       hints: &in_progress
         - Multiply the rate of each operation by its CPU time. The product is the number of busy cores.
-        - A delivery occupies a worker and its partition until the phones reply. Multiply this time by the rate.
+        - A delivery occupies a worker until the phones reply, and with in_order also its partition. Multiply this time by the rate.
     hot_key:
       about: The history of one group is published, and is opened 30,000 times a second.
       params: {writes: 0, audit: 1}
@@ -168,7 +224,16 @@ edition_2:
       teaches: [queue]
       hints:
         - The sender need not wait for the receivers.
-        - A queue keeps the messages of a group in order, and its consumer tries again until the phones have them.
+        - A queue keeps the messages, and its consumer tries again until the phones have them.
+    offline:
+      title: Members who stay offline
+      about: Nine of ten members are offline throughout. The others get each message in time, and few repeats. The history has all.
+      params: {users: 3000, testing: 1, reads: 0, writes: 0}
+      run: {duration: 10s}
+      expect: [failed(reaches_group) == 0, failed(stays_in_history) == 0, rate(phones.deliver) < 50/s]
+      hints: &only_online
+        - A member can be offline for days. Nothing may wait for that phone, or go on trying to reach it.
+        - Ask status.read with the members as keys, and deliver only to its list. The others will read the history.
     away: {params: {within: 3s}}                    # so that messages are due during the outage
     large_groups:
       title: Larger groups
@@ -178,10 +243,13 @@ edition_2:
       times: "{times}"
       expect: ["{fast}", "{right}"]
       hints:
-        - The next message of a partition waits until the last member has this one.
+        - A worker is occupied until the last member has the message.
         - Send to all members at once. Then count the pushes of a second.
-  budget: $15000
+  budget: $18000
   par: $10400
+  wrap_up:
+    - A phone was offline for a week. How does it learn which of its groups have new messages?
+    - A group has 100,000 members. Which part of your design changes?
   reference: chat/real.yaml
   checks:
     lost_write:
@@ -189,9 +257,16 @@ edition_2:
       rounds: [parts, zone]
       says: A confirmed message was lost or late.
       hints: "{copy_first}"
+    held_up: {of: [failed(reaches_group)], says: A message did not reach an online member while others were offline.}
+    not_kept:
+      of: [failed(stays_in_history)]
+      says: A message for offline members was not in the history.
+      hints: ["Store each message, whoever is online, and without waiting for its delivery."]
+    endless_delivery:
+      {of: [rate(phones.deliver)], rounds: [offline], says: &repeats Phones got the same messages too often., hints: *only_online}
     repeats:
       of: [rate(phones.deliver)]
-      says: Phones got the same messages too often.
+      says: *repeats
       hints: [Send a message again only if the phone has not confirmed it.]
     waiting_sender:
       {of: [error_rate(send), p99(send)], rounds: [no_signal], says: Senders had no timely confirmation while the receivers were away.}
@@ -202,12 +277,24 @@ edition_2:
       hints:
         - Each member of the group needs a delivery of its own.
         - "Call phones.deliver or a push_service with user: item for each item of groups.followers."
-    late_message: {of: [missing_answers(all_shown)], says: *not_shown}
-    overtaken:
-      of: [unordered_answers(all_shown)]
-      says: A phone showed messages in the wrong order.
+    given_up:
+      of: [missing_answers(all_shown)]
+      rounds: [no_signal]
+      with: [queue]
+      says: *not_shown
       hints:
-        - A message can overtake an earlier one if both are on their way at once.
-        - A queue keeps the messages of one key in order, if its consumer waits until the phones have each one.
+        - A phone without a signal looks like one that is offline, but it still expects its messages.
+        - While status.read lists a member, a delivery without a receipt must fail, so that the queue repeats it.
+    late_message: {of: [missing_answers(all_shown)], says: *not_shown}
     wrong_message: {of: [wrong_answers(all_shown)], says: A phone did not show the messages of its group.}
-    wrong_history: {of: [wrong_answers(history_kept)], says: A history was not the list of the newest messages of its group.}
+    history_in_disorder:
+      of: [unordered_answers(history_kept)]
+      says: A history had its messages in the wrong order.
+      hints: ["A history begins with the largest value. The kind columns needs sorted: descending for that."]
+    old_history:
+      of: [missing_answers(history_kept)]
+      rounds: [answers]
+      with: [cache]
+      says: &wrong_history A history was not the list of the newest messages of its group.
+      hints: ["A store must get each message, and a cache may keep a history only for less than 3 s."]
+    wrong_history: {of: [wrong_answers(history_kept)], says: *wrong_history}

@@ -84,11 +84,13 @@ task('the chat is passed by drawing', async user => {
   await user.fill({replicas: 3, cores: 2});
   await user.connect('service', 'groups');
   await user.step('0', ['a name for the reply']);
+  await user.addStep('status.read');
+  await user.step('1', ['many keys', 'a name for the reply']);
   await user.addStep('for each');
-  await user.step('1', ['several at once']);
+  await user.step('2', ['several at once']);
   for (const [index, call] of ['push_service.push', 'phones.receipt'].entries()) {
-    await user.addStep(call, '1.steps');
-    await user.step(`1.steps.${index}`, ['another user']);
+    await user.addStep(call, '2.steps');
+    await user.step(`2.steps.${index}`, ['another user']);
   }
   await user.connect('queue', 'messages', 'put');
   await user.connect('queue', 'service');

@@ -16,16 +16,16 @@ components:
     on:
       send: [{call: outbox.publish}]
       history: [{call: recent.get, value: 0, first: 10, as: page}, {return: ok, value: page}]
-  # The messages of a group share a partition, so they stay in order. A delivery occupies its partition for 50 ms.
+  # The phones and the history sort the messages, so none waits for another. A delivery occupies its worker for 50 ms.
   outbox:
     kind: queue
     like: kafka
     brokers: 3
-    partitions: 640
+    partitions: 12
     replicas: 3
     consumers:
-      - {call: messages.put, workers: 200, attempts: 4000}  # the attempts outlast a long outage
-      - {call: fan_out.spread, workers: 640, attempts: 4000}
+      - {call: messages.put, workers: 200, in_order: false, attempts: 4000}  # the attempts outlast a long outage
+      - {call: fan_out.spread, workers: 640, in_order: false, attempts: 4000}
   fan_out:
     kind: service
     replicas: 3
@@ -33,7 +33,8 @@ components:
     on:
       spread:                                       # without a receipt, the queue delivers the message again
         - {call: groups.followers, as: members}
-        - for_each_of: members
+        - {call: status.read, keys: members, as: online}  # the others will read the history
+        - for_each_of: online
           at_once: 3
           steps: [{call: sockets.push, user: item}, {call: phones.receipt, user: item}]
   sockets: {kind: push_service, deliver: phones.deliver, replicas: 3, cores: 2}

@@ -51,7 +51,15 @@
             - {call: sockets.push, keys: members}
             - {for_each_of: members, at_once: 30, steps: [{call: phones.receipt, user: item}]}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: chat, components: {front: null}}}
-- {about: A partition that waits for the network is not full, corrected: true, round: split, verdict: met}
+- about: A partition that waits for the network is not full
+  corrected: true
+  round: split
+  verdict: met
+  change:
+    components:
+      outbox: &ordered
+        partitions: 640
+        consumers: [{call: messages.put, workers: 200, attempts: 4000}, {call: fan_out.spread, workers: 640, attempts: 4000}]
 - about: Two small servers for all connections
   corrected: true
   round: peak
@@ -59,3 +67,110 @@
   says: sockets.memory would be
   hint: connection takes memory
   change: {components: {sockets: {replicas: 2, cores: 1}}}
+- about: Delivers in order, and waits for each member
+  corrected: true
+  round: offline
+  verdict: missed
+  search: false
+  says: did not reach an online member
+  hint: Nothing may wait for that phone
+  change:
+    components:
+      outbox: *ordered
+      fan_out: &to_all
+        on:
+          spread:
+            - &members {call: groups.followers, as: members}
+            - {for_each_of: members, at_once: 3, steps: &push [{call: sockets.push, user: item}, {call: phones.receipt, user: item}]}
+- about: Delivers in any order, until all members have the message
+  round: offline
+  verdict: missed
+  search: false
+  says: too often
+  hint: go on trying
+  change: {components: {fan_out: *to_all}}
+- about: Takes a member without a connection for offline
+  round: no_signal
+  verdict: missed
+  search: false
+  says: all_shown
+  hint: still expects its messages
+  change:
+    components:
+      fan_out:
+        on:
+          spread:
+            - *members
+            - for_each_of: members
+              at_once: 3
+              steps: [{call: sockets.push, user: item, on: {ok: [{call: phones.receipt, user: item}]}}]
+- about: Stores a message only when it delivers it
+  round: offline
+  verdict: missed
+  search: false
+  says: not in the history
+  hint: whoever is online
+  change:
+    components:
+      outbox: {consumers: [{call: fan_out.spread, workers: 800, in_order: false, attempts: 4000}]}
+      fan_out:
+        on:
+          spread:
+            - *members
+            - &online {call: status.read, keys: members, as: online}
+            - {for_each_of: online, at_once: 3, steps: [{call: messages.put}, {steps: *push}]}
+- about: The history begins with its oldest message
+  round: answers
+  verdict: missed
+  search: false
+  says: history_kept
+  hint: begins with the largest
+  change: {components: {messages: {sorted: ascending}}}
+- about: A cache keeps a history for a minute
+  round: answers
+  verdict: missed
+  search: false
+  says: history_kept
+  hint: less than 3 s
+  change: {components: {chat: {holds: {recent: {ttl: 1min}}}}}
+- about: One copy confirms a message
+  round: parts
+  verdict: missed
+  search: false
+  says: lost or late
+  hint: before a second server has it
+  change: {components: {outbox: {acknowledge: leader}}}
+- about: The sender waits for each phone in turn
+  round: day
+  verdict: missed
+  search: false
+  says: p99.send
+  hint: phones at once
+  change: {components: {chat: {on: {send: [{call: messages.put}, *members, *online, {for_each_of: online, steps: *push}]}}, outbox: null, fan_out: null}}
+- about: The textbook's design, with inboxes and notifications for offline members
+  round: all
+  verdict: met
+  change:
+    components:
+      inbox: {kind: inboxes, shards: 24, replicas: 2, replication: semi_sync, cores: 2}
+      vendor: {kind: mobile_push}
+      outbox:
+        consumers:
+          - {call: messages.put, workers: 200, in_order: false, attempts: 4000}
+          - {call: fan_out.spread, workers: 800, in_order: false, attempts: 4000}
+      fan_out:
+        replicas: 6
+        on:
+          spread:
+            - *members
+            - {call: inbox.add, keys: members}
+            - *online
+            - {for_each_of: online.missing, steps: [{publish: vendor.notify, user: item}]}
+            - {for_each_of: online, at_once: 3, steps: *push}
+- about: The largest machines for the history
+  round: budget
+  verdict: missed
+  search: false
+  says: largest item is messages
+  hint: bill has these items
+  change: {components: {messages: {cores: 16}}}
