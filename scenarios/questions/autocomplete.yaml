@@ -183,6 +183,13 @@ start: autocomplete/start.yaml
 reference: autocomplete/real.yaml
 
 edition_2:
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   Each letter of each search asks for suggestions  | peak    | One trie, and no cache
+  #   They are the five most frequent searches         | answers | Each request gets the same list
+  #   Suggestions and searches are fast                | day     | Each request waits for further letters
+  #   Some beginnings are far more popular than others | hot_key | Many shards, and no cache
+  #   A new query is suggested after 6 s               | news    | The cache keeps a list for an hour
+  #   It is not forgotten in a power cut               | power   | Each server has a trie in its memory
   rounds:
     hot_key: {teaches: [cache]}
     away: {params: {news: 0}, expect: "{right}"}    # a tester takes the place of a checker

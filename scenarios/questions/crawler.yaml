@@ -156,6 +156,14 @@ start: crawler/start.yaml
 reference: crawler/real.yaml
 
 edition_2:
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   A billion pages a month                                | peak    | flawed/small_bloom.yaml
+  #   Each page gets into the archive, although fetches fail | answers | A page is done before it is fetched, so a failure loses it
+  #   It does so within 10 s                                 | hot_key | So a large site holds up others
+  #   Or within 20 s after a fault                           | parts   | Each crawler has its frontier in its memory
+  #   Sites are accepted within 50 ms                        | day     | The first page is fetched before the reply
+  #   Requests to a site are 500 ms apart                    | manners | A site gets no rest
+  #   A page needs at most 1.2 fetches                       | manners | A queue that forgets which pages it has seen
   rounds:
     away: {}
   checks:

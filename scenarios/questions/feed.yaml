@@ -102,6 +102,14 @@ edition_2:
     readers: {users: "{users}"}
     star: {arrivals: {constant: "{1/s * hot}"}}
     graph: {users: "{users}", followers: "{followers}", celebrity: 500}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   50M posts a day, and ten times as many reads | peak       | Pure pull, with all the shards that the budget allows
+  #   Reads are fast, although celebrities post    | hot_key    | Pure push, with all the shards that the budget allows
+  #   A feed begins with the newest post           | answers    | A feed begins with its oldest post
+  #   A post is kept for five years                | years      | Without shards for the posts
+  #   It is in the feeds after 3 s                 | answers    | Each post is copied four seconds later
+  #   Or after 10 s if servers fail                | power      | With retries in memory instead of its queue
+  #   Posts are fast, also while the graph is down | graph_down | Without its queue
   rounds:
     away: {}
     peak:
@@ -169,5 +177,13 @@ edition_2:
       hints:
         - A later post has a larger value, so a feed must begin with its largest one.
         - "This step merges two lists in that order: {{return: ok, keys: [pushed, pulled], first: 10}}."
-    missing_post: {of: [missing_answers(feeds_complete)], says: A confirmed post did not reach a feed in time.}
+    not_spread:
+      of: [missing_answers(feeds_complete)]
+      rounds: [answers]
+      says: &missing A confirmed post did not reach a feed in time.
+      hints:
+        - Each post must reach the feed of each follower within 3 s, as a copy or because the read fetches it.
+        - The kind lists keeps ids for each key, newest first. A call with keys reads or changes many lists.
+        - "Push: add the post to the lists of graph.followers. Pull: merge the lists of graph.following."
+    missing_post: {of: [missing_answers(feeds_complete)], says: *missing}
     wrong_feed: {of: [wrong_answers(feeds_complete)], says: A feed was not the list of the newest posts of its authors.}

@@ -111,6 +111,13 @@ edition_2:
   components:
     buyers: {users: "{articles}"}
     stock_kept: {write_key: user}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   100,000 buyers come within 2 s                | peak    | With the whole stock on one core
+  #   No piece is sold twice                        | answers | With a stock in each server
+  #   Not after the loss of a server                | parts   | With an asynchronous copy of the stock
+  #   Nobody hears "sold out" while pieces are left | away    | flawed/error_is_sold_out.yaml
+  #   An order can be looked up after 3 s           | peak    | Too few workers store the orders
+  #   Each reply comes within 150 ms                | peak    | Without its queue, and with the largest database of the budget
   rounds:
     answers:
       hints:

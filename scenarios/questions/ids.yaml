@@ -106,8 +106,22 @@ edition_2:
       arrivals: {every: {mixture: {laws: [0s, 100ms], weights: [4, 1]}}, times: "{together}"}
       calls: design.new_id
     never_twice: {writes: [services.new_id, twins.new_id]}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   10,000 ids a second                  | peak    | Two cores for all requests
+  #   No id is given out twice             | answers | Each server counts for itself
+  #   Not after the loss of a server       | parts   | One counter, whose replica lags
+  #   Not in ten years                     | years   | flawed/time_and_random.yaml
+  #   Ids sort by time                     | answers | Random ids
+  #   Requests are fast                    | day     | Each request sleeps, so that the next id is larger
+  #   They succeed while a clock is behind | clock   | The same without the balancer's retry
+  #   They stay fast meanwhile             | clock   | Requests wait until the clock has caught up
   rounds:
     away: {expect: "{right}"}                       # with the tester, which is no checker
+    clock:
+      about: >-
+        The clocks of each zone in turn are set back by a second. Callers do not retry, and 99% still get a new id in time.
+        Once the clocks have caught up, the ids grow again.
+      expect: [error_rate(new_id) < 1%, "{fast}", wrong_answers(never_twice) == 0, "failed(ids_grow, after 7500ms) == 0"]
     years:
       title: After ten years
       about: Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice.

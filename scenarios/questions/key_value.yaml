@@ -73,6 +73,12 @@ edition_2:
     key_value: {defaults: {r: 1, w: 1}}             # as in Cassandra; the quorums are the candidate's decision
   components:
     latest_value: {stale_for: "{stale}"}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   A billion values of 1 kB                   | years   | All values in Redis
+  #   400M writes a day, and twice as many reads | peak    | One SQL primary on the largest machine
+  #   A read returns the last confirmed write    | answers | Without quorums
+  #   No confirmed write is lost                 | parts   | A primary confirms a write before its replica has it
+  #   Reads and writes are fast                  | day     | A read asks ten nodes in turn
   rounds:
     away: {}
     answers:

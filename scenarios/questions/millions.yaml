@@ -49,7 +49,9 @@ rounds:
     title: 100,000 users
     about: 100,000 users. One server is enough.
     expect: "{fast}"
-    hints: [Multiply the rate of each operation by its CPU time. The product is the number of busy cores.]
+    hints:
+      - A request is slow if it waits for a free core, or for too many timers and calls in a row.
+      - Multiply the rate of each operation by its CPU time. The product is the number of busy cores.
   answers:
     title: Right answers
     about: Authors change 50 pages again and again. No view may show a text that was replaced more than 4 s ago.
@@ -146,6 +148,15 @@ start: millions/start.yaml
 reference: millions/real.yaml
 
 edition_2:
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   One small server carries the first users, but not all | three_million | But not three million
+  #   The site grows to ten million users                   | peak          | One large database
+  #   Some pages are far more popular than others           | hot_key       | Without its cache, one shard gets all views of the famous page
+  #   A view shows a saved page                             | answers       | Each web server keeps its own pages
+  #   It does so after 4 s at the latest                    | answers       | A cache that never forgets a text
+  #   No saved page is lost with a server                   | parts         | The replica gets a page after the reply
+  #   None is lost in a power cut                           | power         | Only caches have the pages
+  #   Views and saves are fast                              | day           | A view reads its page in 40 pieces, one after another
   rounds:
     away: {}
     three_million: {teaches: [balancer, store]}

@@ -123,6 +123,14 @@ edition_2:
       {kind: clients, arrivals: {poisson: "{300/s * runaway}"}, key: 0, requests: [{call: design.notify, as: flood}]}
     limit_kept: {kind: checker, promise: rate, limit: 50, writes: [broken_shop.flood]}
     all_shown: {writes: [shops.notify, campaign.notify, broken_shop.flood]}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   200M notifications a day                         | peak    | With workers for the small run only
+  #   A notification needs at most 1.5 calls           | calls   | Sends each notification ten times
+  #   Shops get their reply within 50 ms               | day     | Without its queue, the shop waits for the provider
+  #   Each one is shown, although 3% of the calls fail | answers | A failed call is not repeated
+  #   It is shown within 3 s                           | hot_key | In order, the alarms of one user wait for each other
+  #   Or within 12 s after the loss of a server        | parts   | Without its queue, work in the background dies with its server
+  #   Or after an outage of the provider               | outage  | The attempts end before the provider returns
   rounds:
     away: {}
     hot_key:

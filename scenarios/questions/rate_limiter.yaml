@@ -86,6 +86,13 @@ edition_2:
     sorted_sets: *in_memory
   components:
     attacker: {arrivals: {poisson: "{160/s * hot}"}}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   A billion requests a day, and the floods             | peak    | Without shards, on the largest machine
+  #   A user may make 10 requests at once                  | answers | One request in each tenth of a second, so no burst
+  #   And 10 more in each further second                   | peak    | Ten requests in two seconds
+  #   But no more                                          | answers | A fixed window
+  #   Nobody below the limit is refused, even in an outage | away    | flawed/fail_closed.yaml
+  #   Decisions are fast                                   | day     | Each decision waits for a batch
   rounds:
     away: {}
     growth: {run: &flooded {warm_up: 2s}}           # the floods have begun
@@ -140,4 +147,7 @@ edition_2:
       of: [missing_answers(limit_kept)]
       says: A user below the limit was refused.
       hints: ["Each user needs a count of its own, with the whole limit. A refused request must not count."]
-    too_few: {of: [rate(flood), rate(attack)], says: A busy user got fewer requests through than the limit allows.}
+    too_few:
+      of: [rate(flood), rate(attack)]
+      says: A busy user got fewer requests through than the limit allows.
+      hints: ["A user gets the whole limit again in each second, also after a refusal."]

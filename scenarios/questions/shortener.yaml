@@ -84,7 +84,7 @@ edition_2:
     Nearly all clicks go to the links of the last 30 days. The nth most popular link gets an nth of the clicks of the first.
     99% of the clicks take less than 30 ms, and 99% of the new links less than 100 ms.
   real: {bytes: 100B, keys: 3G, zipf: 1, data: {of: create, items: 365G, keys: 365G}}
-  params: {times: 25, twins: 0}
+  params: {times: 25, twins: 0, testing: 0}
   operations:
     create:
       about: >-
@@ -98,10 +98,37 @@ edition_2:
       key: {uniform: {low: 1234567890123450, high: 1234567890123460}}
       calls: design.create
       retry: "{retry}"
+    tester:                                         # readers seldom pick the newest link, so it opens its own
+      kind: clients
+      belongs_to: test
+      arrivals: {poisson: "{70/s * testing}"}
+      key: {uniform: {low: 8000T, high: 9000T}}
+      calls: tester.opens_at_once
+      timeout: 5s
+      on:
+        opens_at_once:
+          - {call: design.create, as: code, otherwise: [{return: ok}]}
+          - {call: design.open, key: code, not_found: [{fail: unavailable}], otherwise: [{return: ok}]}
     links_open: {names_below: 1000T, writes: [authors.create, twins.create]}
+  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+  #   100M links and a billion clicks a day       | peak    | One ticket server
+  #   A link is kept for ten years                | years   | Without shards
+  #   A confirmed link opens its own URL          | answers | The URL is cut to seven letters without a check
+  #   It opens at once                            | answers | Clicks read from replicas that may lag
+  #   It opens after the loss of a server         | parts   | A replica gets a link after the reply
+  #   It opens for ever                           | years   | Unchecked random codes from a range that the story exhausts
+  #   Some links are far more popular than others | hot_key | Without its cache, and with more replicas than the budget allows
+  #   Clicks and new links are fast               | day     | A click asks each of ten shards in turn
   rounds:
     away: {}
-    answers: {params: {twins: 1}}
+    answers:
+      params: {twins: 1, testing: 1}
+      timeline:                                     # the third zone reaches both a primary and its lagging copy
+        - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
+        - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
+        - {at: 2550ms, every: 1500ms, for: 700ms, partition: ["city.zone[2]", "city.zone[0]"]}
+        - {at: 1500ms, every: 1500ms, for: 100ms, slow: "city.zone[1]", speed: 5%}
+      expect: ["{right}", failed(opens_at_once) == 0]
     peak:
       hints: &load
         - Multiply the real rate of each operation by its CPU time. The product is the number of busy cores.
@@ -154,4 +181,10 @@ edition_2:
       hints:
         - A code is shorter than its URL, so a store must remember which URL it stands for.
         - "Store the URL under its code: {{call: links.put, key: code, value: key}}."
+    too_early:
+      of: [failed(opens_at_once)]
+      says: A link did not open right after it was confirmed.
+      hints:
+        - Each server must find each link at once, but a replica or a queue may get it later.
+        - Store the link before the reply. Read it from the primary, at least if a replica lacks it.
     dead_link: {of: [wrong_answers(links_open)], says: A confirmed link did not open its URL.}

@@ -70,3 +70,21 @@
   says: requests fail
   hint: step that fails
   change: {components: {api: {on: {suggest: [{fail: unavailable}]}}}}
+- about: Each request waits for further letters
+  round: day
+  verdict: missed
+  search: false
+  says: p99.type
+  hint: calls in a row
+  change: {components: {api: {on: {suggest: [{wait: 50ms}, {call: popular.get, as: found}, {return: ok, value: found}]}}}}
+- about: One trie, and no cache
+  round: peak
+  verdict: missed
+  search: false
+  says: tries.cores would be
+  hint: tries.cores needs
+  change:
+    components:
+      popular: null
+      api: {on: {suggest: [{call: tries.suggest, as: found}, {return: ok, value: found}]}}
+      tries: {shards: 1, cores: 16}

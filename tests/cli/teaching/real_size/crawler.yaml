@@ -119,3 +119,10 @@
     components:
       crawlers: {on: {tick: [{return: ok}]}}
       api: {on: {submit: [{for_each: 3, steps: [{call: archive.put, key: key + item, on: {conflict: []}}]}]}}
+- about: The first page is fetched before the reply
+  round: day
+  verdict: missed
+  search: false
+  says: p99.new_site
+  hint: fetch it later
+  change: {components: {api: {on: {submit: [{call: internet.fetch, retry: {retries: 3}}, {call: frontier.add}]}}}}

@@ -77,3 +77,25 @@
   change:
     components:
       new_posts: {partitions: 300, consumers: [{call: fan_out.spread, workers: 300, attempts: 50}]}
+- about: A feed begins with its oldest post
+  round: answers
+  verdict: missed
+  search: false
+  says: wrong order
+  hint: begin with its largest
+  change:
+    components:
+      web: {on: {read: [{call: by_time.below, value: 1T, first: 10, as: page}, {return: ok, value: page}]}}
+      fan_out: {on: {spread: [{call: graph.followers, as: followers}, {call: by_time.add, keys: followers}]}}
+      feeds: null
+      by_time: {kind: sorted_sets, shards: 60}
+- about: Each post is copied four seconds later
+  round: answers
+  verdict: missed
+  search: false
+  says: lacks the item
+  hint: or because the read fetches it
+  change:
+    components:
+      new_posts: {consumers: [{call: fan_out.later, workers: 2000, in_order: false, timeout: 6s}]}
+      fan_out: {on: {later: [{wait: 4s}, {call: fan_out.spread}]}}

@@ -52,3 +52,10 @@
             - {return: ok, value: address}
       recent: {kind: cache, like: redis, replicas: 4, memory: 1GB}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: shop, components: {front: null}}}
+- about: Too few workers store the orders
+  round: peak
+  verdict: missed
+  search: false
+  says: orders_kept
+  hint: workers
+  change: {components: {sold: {consumers: [{call: orders.write, workers: 24, in_order: false, attempts: 4000}]}}}

@@ -46,3 +46,29 @@
   says: ids_grow|both got the name
   hint: must be new
   change: {components: {api: {holds: null, on: {new_id: [{return: ok, value: 1}]}}}}
+- about: Requests wait until the clock has caught up
+  round: clock
+  verdict: missed
+  search: false
+  says: p99.new_id
+  hint: snowflake refuses
+  change:
+    components:
+      front: {timeout: 2s}
+      api:
+        holds: {numbers: {clock_back: refuse}}
+        on: {new_id: [{call: numbers.next, as: id, retry: {retries: 100, base: 10ms, cap: 20ms}}, {return: ok, value: id}]}
+- about: Each request sleeps, so that the next id is larger
+  round: day
+  verdict: missed
+  search: false
+  says: p99.new_id
+  hint: calls in a row
+  change: {components: {api: {on: {new_id: [{call: numbers.next, as: id}, {wait: 30ms}, {return: ok, value: id}]}}}}
+- about: Two cores for all requests
+  round: peak
+  verdict: missed
+  search: false
+  says: api.cores would be
+  hint: api.cores needs
+  change: {components: {api: {replicas: 2, cores: 1}}}

@@ -36,3 +36,35 @@
   verdict: met
   says: 3 losses
   change: {components: {values: {quorum: sloppy, client: {check: {every: 500ms, timeout: 200ms}}}}}
+- about: A primary confirms a write before its replica has it
+  round: parts
+  verdict: missed
+  search: false
+  says: latest_value
+  hint: before a second server has it
+  change:
+    components:
+      values: null
+      db: {kind: sql, shards: 24, replicas: 2, replication: async}
+      api: &from_db
+        on:
+          put: [{call: db.write}]
+          get: [{call: db.read, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]
+- about: All values in Redis
+  round: years
+  verdict: missed
+  search: false
+  says: keeps all data in memory
+  hint: store with disks
+  change:
+    components:
+      values: null
+      db: {kind: sql, like: redis_cluster, shards: 6, replicas: 2, cores: 1}
+      api: *from_db
+- about: A read asks ten nodes in turn
+  round: day
+  verdict: missed
+  search: false
+  says: p99.get
+  hint: calls in a row
+  change: {components: {api: {on: {get: [{for_each: 10, steps: [{call: values.get, key: key + item}]}]}}}}

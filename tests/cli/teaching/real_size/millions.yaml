@@ -82,3 +82,27 @@
   says: which no user has written
   hint: text that it has read
   change: {components: {web: {on: {view: [{return: ok, value: 1}]}}}}
+- about: Without its cache, one shard gets all views of the famous page
+  round: hot_key
+  verdict: missed
+  search: false
+  says: pages.cores would be
+  hint: few servers of pages
+  change:
+    components:
+      popular: null
+      web: {on: {view: [{call: pages.read, as: text, not_found: [{return: not_found}]}, {return: ok, value: text}]}}
+- about: A view reads its page in 40 pieces, one after another
+  round: day
+  verdict: missed
+  search: false
+  says: p99.view
+  hint: calls in a row
+  change: {components: {web: {on: {view: [{repeat: 40, steps: [{call: popular.get}]}]}}}}
+- about: Only caches have the pages
+  round: power
+  verdict: missed
+  search: false
+  says: pages_kept
+  hint: Copies in memory
+  change: {components: {pages: null, popular: {ttl: null, behind: null}, web: {on: {save: [{call: popular.put}]}}}}

@@ -67,3 +67,17 @@
   says: outbox.length would be
   hint: queue must keep all
   change: {components: {outbox: {length: 400, when_full: drop_oldest}}}
+- about: A failed call is not repeated
+  round: answers
+  verdict: missed
+  search: false
+  says: all_shown
+  hint: ignore_failure
+  change: {components: {senders: {on: {send: [{call: provider.send, ignore_failure: true}]}}}}
+- about: The attempts end before the provider returns
+  round: outage
+  verdict: missed
+  search: false
+  says: all_shown
+  hint: attempts
+  change: {components: {outbox: {consumers: [{call: senders.send, workers: 2400, in_order: false, attempts: 2}]}}}

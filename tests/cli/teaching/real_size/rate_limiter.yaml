@@ -37,3 +37,24 @@
   says: buckets.log would be
   hint: buckets.log needs.*Only shards
   change: {components: {buckets: {like: null, shards: 1, replicas: 3, replication: raft, cores: 16}}}
+- about: One request in each tenth of a second, so no burst
+  round: answers
+  verdict: missed
+  search: false
+  says: below its limit
+  hint: whole limit
+  change: {components: {buckets: {limit: 1, per: 100ms}}}
+- about: Ten requests in two seconds
+  round: peak
+  verdict: missed
+  search: false
+  says: rate.flood
+  hint: whole limit
+  change: {components: {buckets: {per: 2s}}}
+- about: Each decision waits for a batch
+  round: day
+  verdict: missed
+  search: false
+  says: p99.allow
+  hint: calls in a row
+  change: {components: {gate: {on: {allow: [{wait: 30ms}, {call: buckets.take, on: {rate_limited: [{return: rate_limited}]}}]}}}}

@@ -87,3 +87,24 @@
   says: keeps all data in memory
   hint: store with disks
   change: {components: {links: {like: redis_cluster, cores: 1}}}
+- about: A click asks each of ten shards in turn
+  round: day
+  verdict: missed
+  search: false
+  says: p99.open
+  hint: calls in a row
+  change: {components: {web: {on: {open: [{for_each: 10, steps: [{call: links.read, key: key + item}]}]}}}}
+- about: A replica gets a link after the reply
+  round: parts
+  verdict: missed
+  search: false
+  says: links_open
+  hint: before a second server has it
+  change: {components: {links: {replication: async}}}
+- about: Clicks read from replicas that may lag
+  round: answers
+  verdict: missed
+  search: false
+  says: right after it was confirmed
+  hint: replica or a queue may get it later
+  change: {components: {links: {replicas: 3, read_from: replicas}}}
