@@ -266,7 +266,9 @@ const std::vector<std::string>& shipped_questions() {
                                                "flash_sale",
                                                "feed",
                                                "chat",
-                                               "payments"};
+                                               "payments",
+                                               "video_site",
+                                               "cloud_drive"};
   return kNames;
 }
 

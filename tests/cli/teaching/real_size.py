@@ -144,7 +144,7 @@ run: {duration: 1s}""", "estimate", "--json"))
 
     def test_the_estimate_calls_no_reference_overloaded(self):
         references = sorted(Path(__file__).resolve().parents[3].glob("scenarios/questions/*/real.yaml"))
-        self.assertEqual(len(references), 12)
+        self.assertEqual(len(references), 14)
         for path in references[-1:] if IS_SAMPLE else references:
             lines = json.loads(subprocess.check_output([NAPKIN, "estimate", path, "--json"]))["lines"]
             self.assertLess(max(one["value"] for one in lines if one["name"] == "busy"), 1, path)
