@@ -114,7 +114,7 @@ foreach(question IN LISTS questions)
   cmake_path(GET question STEM question)
   if(NOT question STREQUAL ids)
     set(rounds reference)
-    if(question MATCHES "^(autocomplete|chat|crawler|feed|flash_sale|rate_limiter)$")  # these are large
+    if(question MATCHES "^(autocomplete|chat|cloud_drive|crawler|feed|flash_sale|rate_limiter)$")  # these are large
       set(rounds day)
     endif()
     add_test(NAME Judge.PassesTheReference/${question} COMMAND ${designs} ${rounds} ${question} 1)
