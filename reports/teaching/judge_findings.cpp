@@ -76,8 +76,14 @@ std::string round_lines(const JudgedAnswer& answer,
   } else if (const JudgedRound* const first =
                  find_in(verdict.rounds, round.flaw_name, &JudgedRound::flaw_name);
              !round.flaw_name.empty() && first != &round) {
-    text = head + "\n" +
-           indented(fmt::format("The same flaw as in \"{}\".", first->title), options.width);
+    constexpr double kSameNeed = 1.1;
+    const std::string more =
+        round.more_needed < kSameNeed
+            ? ""
+            : fmt::format(", but this round needs {:.1f} times as much", round.more_needed);
+    text =
+        head + "\n" +
+        indented(fmt::format("The same flaw as in \"{}\"{}.", first->title, more), options.width);
   } else {
     const std::string share = round.runs_lost > 1 || (round.runs_lost == 1 && round.runs > 1)
                                   ? fmt::format(" ({} of {} {})",

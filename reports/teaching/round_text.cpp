@@ -265,6 +265,21 @@ std::vector<std::string> components_on_route(const Victim& victim, const VictimS
   return {names.rbegin(), names.rend()};
 }
 
+/// The hints of a question on right answers are about steps. They do not fit a design that has
+/// these steps, but falls behind. Empty if no part of the design is full.
+std::vector<std::string> hints_on_full_part(const JudgedRound& round) {
+  const std::string full = round.flaw == RoundFlaw::kWrongAnswers && round.missing.empty() &&
+                                   round.fault.target.empty() && !has_lost_data(*round.result)
+                               ? overload_of(*round.result)
+                               : "";
+  if (full.empty()) {
+    return {};
+  }
+  return {"The work is late, because a part is full. " + full,
+          "Multiply the rate at that part by the time for which each request holds it. Then add "
+          "capacity there, or hold it for a shorter time."};
+}
+
 std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
                                                  const JudgedRound& round) {
   if (round.flaw == RoundFlaw::kRealLoad || round.flaw == RoundFlaw::kRealData) {
@@ -276,6 +291,9 @@ std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
       return joined(hints_about(*round.step, *verdict.question),
                     round.missing.empty() ? std::vector<std::string>() : round.hints);
     }
+    if (std::vector<std::string> hints = hints_on_full_part(round); !hints.empty()) {
+      return hints;
+    }
     if (late_consumer(round) != nullptr && !round.fault.target.empty()) {
       return {"No server has lost data, but messages wait too long after the fault.",
               "Their consumer and all that it calls must work again soon. A group replaces a dead "
@@ -286,6 +304,11 @@ std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
       return {
           "No server has lost data. Look for steps that a fault can separate, such as two "
           "writes without a transaction."};
+    }
+    if (round.hints.empty() && round.verdict == Verdict::kMissed) {
+      return {
+          "The judge has no hint that fits this flaw, so begin with the cause above. The next "
+          "hint tries other settings, which can take a minute."};
     }
     return round.hints;
   }

@@ -77,6 +77,7 @@ struct JudgedRound {
   std::string says{};                  ///< the question's sentence about the flaw; may be empty
   std::vector<std::string> missing{};  ///< the kinds and calls to which the hints lead
   std::string flaw_name{};             ///< the same for rounds that one flaw has lost; may be empty
+  double more_needed = 1;  ///< its cure needs this times the capacity of the first such round's
   /// The step that has lost the round. Only the first lost round is searched for it.
   std::optional<questions::RiskyStep> step{};
 };

@@ -1,5 +1,7 @@
 #include "teaching/judge/round_hints.h"
 
+#include <algorithm>
+
 #include "sim/base/ranges.h"
 #include "teaching/questions/design_facts.h"
 #include "teaching/questions/design_rules.h"
@@ -58,6 +60,9 @@ void explain_flaw(const ScenarioPlan& design,
       design.find_part(cause != nullptr && !cause->component.empty() ? cause->component
                                                                      : round.view),
       round.hints);
+  std::erase_if(round.hints, [&](const std::string& hint) {
+    return questions::introduces_known_kind(hint, design, question);
+  });
   const ScenarioPlan::Part* const origin =
       cause == nullptr ? nullptr : design.find_part(cause->component);
   round.blames_tester = origin != nullptr && !questions::is_in_design(*origin, question);
@@ -71,6 +76,39 @@ void explain_flaw(const ScenarioPlan& design,
         round.result->overloads.front().component + "." + round.result->overloads.front().resource;
   } else if (!failed.empty()) {
     round.flaw_name = failed + (keys.lose && !keys.lose->length ? " after a loss" : " in " + name);
+  }
+}
+
+void compare_cures(const questions::Question& question, std::vector<JudgedRound>& rounds) {
+  const auto times_of = [&question](const JudgedRound& round) {
+    return find_in(
+               question.rounds, round.name, &questions::Named<questions::Round>::value_type::first)
+        ->second.times;
+  };
+  for (JudgedRound& round : rounds) {
+    const JudgedRound& first = *find_in(rounds, round.flaw_name, &JudgedRound::flaw_name);
+    if (round.flaw_name.empty() || &first == &round) {
+      continue;
+    }
+    if (round.flaw != RoundFlaw::kRealLoad || first.flaw != RoundFlaw::kRealLoad) {
+      // The short runs of two such rounds are alike, but stand for different loads.
+      round.more_needed =
+          times_of(round) && times_of(first) ? *times_of(round) / *times_of(first) : 1;
+      continue;
+    }
+    for (const RealLoad& load : round.loads) {
+      const auto same = std::ranges::find_if(first.loads, [&load](const RealLoad& one) {
+        return one.component == load.component && one.resource == load.resource;
+      });
+      const double before = same == first.loads.end() ? 0 : same->busy / first.busy_max;
+      if (load.busy > round.busy_max && before <= 1) {
+        round.flaw_name += " in " + round.name;
+        break;
+      }
+      if (load.busy > round.busy_max) {
+        round.more_needed = std::max(round.more_needed, load.busy / round.busy_max / before);
+      }
+    }
   }
 }
 

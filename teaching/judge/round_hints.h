@@ -18,4 +18,8 @@ void explain_flaw(const ScenarioPlan& design,
                   std::size_t first,
                   JudgedRound& round);
 
+/// Rounds have one flaw only if they have one cure. So this renames the flaw of a round in which a
+/// further resource is full, and sets `more_needed` of the others.
+void compare_cures(const questions::Question& question, std::vector<JudgedRound>& rounds);
+
 }  // namespace napkin::planning

@@ -138,6 +138,20 @@ std::vector<std::string> hints_for(const ScenarioPlan::Part* blamed,
   return hints;
 }
 
+bool introduces_known_kind(const std::string& hint,
+                           const ScenarioPlan& design,
+                           const Question& question) {
+  std::string_view rest = hint;
+  if (take_until(rest, " ") != "The" || !take_until(rest, " ").starts_with("kind")) {
+    return false;
+  }
+  std::vector<std::string> kinds{std::string(take_until(rest, " "))};
+  if (take_until(rest, " ") == "and") {
+    kinds.emplace_back(take_until(rest, " "));
+  }
+  return missing_in(design, kinds, question).size() < kinds.size();
+}
+
 std::vector<DesignRoom> rooms_of(const ComponentModel& component) {
   std::vector<DesignRoom> rooms;
   const auto add = [&rooms](const Node& node, const std::string& path, double shards) {

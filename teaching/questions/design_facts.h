@@ -42,6 +42,11 @@ struct DesignCache {
 [[nodiscard]] std::vector<std::string> hints_for(const ScenarioPlan::Part* blamed,
                                                  const std::vector<std::string>& all);
 
+/// True for a hint such as "The kind lists keeps ids", if the design has a part of that kind.
+[[nodiscard]] bool introduces_known_kind(const std::string& hint,
+                                         const ScenarioPlan& design,
+                                         const Question& question);
+
 /// A structure that can be full, with all its servers.
 struct DesignRoom {
   std::string key;        ///< below its component
