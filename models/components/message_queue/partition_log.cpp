@@ -122,11 +122,12 @@ PartitionLog::Piece PartitionLog::piece(Offset from, std::size_t count) const {
   return piece;
 }
 
-bool PartitionLog::release(Offset end, Time now) {
-  bool has_news = false;
+std::size_t PartitionLog::release(Offset end, Time now) {
+  std::size_t most = 0;
   for (Group& group : groups_) {
+    std::size_t count = 0;
     for (Offset offset = group.finished + group.states.size(); offset < end; ++offset) {
-      has_news = true;
+      most = std::max(most, ++count);
       group.states.push_back(State::kReady);
       if (log_[offset - first_]) {
         group.ready.publish(offset, now);
@@ -135,7 +136,7 @@ bool PartitionLog::release(Offset end, Time now) {
       }
     }
   }
-  return has_news;
+  return most;
 }
 
 std::optional<PartitionLog::Delivery> PartitionLog::receive(std::size_t consumer, Time now) {

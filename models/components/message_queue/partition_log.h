@@ -99,8 +99,8 @@ class PartitionLog {
   std::int64_t commit(std::size_t consumer, Offset end, Time now);
   /// At most `count` messages from `from` on.
   [[nodiscard]] Piece piece(Offset from, std::size_t count) const;
-  /// The consumer groups may have the messages before `end`. True if there are new ones.
-  bool release(Offset end, Time now);
+  /// The consumer groups may have the messages before `end`. Returns the number of new ones.
+  std::size_t release(Offset end, Time now);
   /// The next message for `consumer`; nothing if none is ready.
   std::optional<Delivery> receive(std::size_t consumer, Time now);
   /// Finishes the message, also after `retry` of this delivery. False if it was finished before.

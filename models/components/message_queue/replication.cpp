@@ -185,10 +185,14 @@ void MessageQueue::Broker::step_down(Partition& partition) {
 }
 
 void MessageQueue::Broker::commit(Partition& partition) {
-  const bool has_news =
+  const std::size_t released =
       partition.log.release(partition.followers->high_watermark(), host().kernel().now());
-  for (std::size_t consumer = 0; has_news && consumer < partition.active.size(); ++consumer) {
-    wake(partition, consumer);
+  for (std::size_t consumer = 0; consumer < partition.active.size(); ++consumer) {
+    // Each message may find an idle worker. The process of a batch wakes the next one itself.
+    const std::size_t wanted = keys(consumer).batch ? std::min(released, 1UZ) : released;
+    for (std::size_t count = 0; count < wanted; ++count) {
+      wake(partition, consumer);
+    }
   }
   partition.committed.notify();
   partition.publishers.notify_up_to(partition.followers->high_watermark());

@@ -30,6 +30,24 @@ expect: ["lag(jobs, after 6min) < 5s", dead(jobs) == 0]
   }
 }
 
+TEST(PullingWorkers, EachTakeOneOfTheMessagesThatAreConfirmedTogether) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {every: 15s}, calls: api.go}
+  api: {kind: service, on: {go: [{for_each: 10, at_once: 10, steps: [{call: jobs.publish}]}]}}
+  jobs:
+    kind: queue
+    brokers: 3
+    replicas: 3
+    disk: flash
+    consumers: [{call: worker.handle, workers: 100, in_order: false, timeout: 3s}]
+  worker: {kind: service, on: {handle: [{wait: 1s}]}}
+run: {duration: 29s}
+expect: [max(handle) < 1.5s]
+)");
+  EXPECT_NEAR(outcome.result.expectations[0].value.value_or(0), 1e9, 0.05e9);
+}
+
 TEST(PullingWorkers, MayAcknowledgeLate) {
   for (const char* const batch : {"", ", batch: 1"}) {
     const Outcome outcome = run(fmt::format(R"(
