@@ -1,5 +1,5 @@
 # Usual guesses that have another shape or unit than napkin's keys, and their corrections. They only give the hints of
-# errors, and change no valid scenario. vocabulary.txt has the words that are accepted.
+# errors, and change no valid scenario. vocabulary.txt has the words and the short forms that are accepted.
 #
 # A rule applies to a map with an error at or below one of the keys of `match`. The first rule wins whose result loads.
 #
@@ -133,7 +133,6 @@ scenarios:
   - in: clients
     match: {calls|mix: ["{a:text}", "{b:text}"]}
     write: {requests: [{call: "{a}", share: 50%}, {call: "{b}", share: 50%}]}
-  - {in: clients, match: {calls: ["{c:text}"]}, write: {calls: "{c}"}}
   - in: clients
     match: {calls: "{l:list}"}
     each: {of: l, match: {call|op|to: "{c}", share|weight: "{s:ratio}"}, write: {call: "{c}", share: "{s}"}}
@@ -165,8 +164,6 @@ scenarios:
 
   # Steps
   - {in: steps, match: {call: "{c:sql}.query"}, write: {call: "{c}.read"}, say: "a query that changes rows is {c}.write"}
-  - {in: steps, match: {call: "{c:sql}.get"}, write: {call: "{c}.read"}}
-  - {in: steps, match: {call: "{c:sql}.put"}, write: {call: "{c}.write"}}
   - {in: steps, match: {call: "{c:service}"}, write: {call: "{c_operation}"}}
   - {in: steps, match: {call|enqueue|produce: "{c:queue}"}, write: {call: "{c}.publish"}}
   - {in: steps, match: {publish|send|emit: "{c:queue}"}, write: {publish: "{c}.publish"}}
@@ -181,7 +178,6 @@ scenarios:
   - {in: steps, match: {call: "{c:cache}.get", miss|not_found: "{op:text}"}, write: *aside}
   - {in: steps, match: {cache: "{c:cache}"}, write: {call: "{c}.get"}}
   - {in: steps, match: {miss|not_found: "{step:map}"}, write: {not_found: ["{step}"]}}
-  - {in: steps, match: {otherwise: "{step:map}"}, write: {otherwise: ["{step}"]}}
   - {in: steps, match: {otherwise: "{op:text}"}, write: {otherwise: [{call: "{op}"}]}}
   - in: steps
     match: {probability|chance|share|p: "{s:ratio}"}
@@ -240,10 +236,8 @@ scenarios:
     add: {components: {"{c}": {read_from: replicas}}}
     say: "this applies to all reads of {c}"
   - in: &laws steps.work steps.wait *.read *.write *.get *.latency clients.think_time
-    match: {lognormal: {median: "{a}", p99: "{b}"}}
-    write: {p50: "{a}", p99: "{b}"}
-  - {in: *laws, match: {uniform: ["{a}", "{b}"]}, write: &uniform {uniform: {low: "{a}", high: "{b}"}}}
-  - {in: *laws, match: {uniform: {min|from: "{a}", max|to: "{b}"}}, write: *uniform}
+    match: {uniform: {min|from: "{a}", max|to: "{b}"}}
+    write: &uniform {uniform: {low: "{a}", high: "{b}"}}
   - {in: *laws, match: {normal: {mean: "{a}", stddev|sd|std|sigma: "{b}"}}, write: {normal: {mean: "{a}", deviation: "{b}"}}}
   - {in: *laws, match: {min|low: "{a}", max|high: "{b}", "distribution|dist|type?": uniform}, write: *uniform}
   - {in: *laws, match: {distribution|dist|type: exponential|exp, mean: "{a}"}, write: {exponential: "{a}"}}
@@ -251,10 +245,12 @@ scenarios:
     match: {distribution|dist|type: normal|gaussian, mean: "{a}", stddev|sd|std: "{b}"}
     write: {normal: {mean: "{a}", deviation: "{b}"}}
   - {in: *laws, match: {mean: "{a:duration}", stddev|sd|std: "{b:duration}"}, write: {mean: "{a}", cv: "{b / a}"}}
-  - {in: *laws, match: {fixed: "{a}"}, write: {constant: "{a}"}}
+  - in: *laws
+    match: {mean|avg|average: "{a:duration}"}
+    write: {exponential: "{a}"}
+    say: "a mean needs a spread, and a plain {a} has none"
 
   # Retries, timeouts, breakers and pools
-  - {in: queue.consumers, match: {retries|max_retries: "{n:count}"}, write: {attempts: "{n + 1}"}}
   - in: &callers steps clients client
     match: {retry|retries|max_retries: "{n:count}", backoff|retry_delay|retry_backoff: "{t:duration}", "jitter?": true|full}
     write: {retry: {retries: "{n}", base: "{t}"}}
@@ -288,15 +284,21 @@ scenarios:
   - {in: retry, match: {backoff: "{t:duration}"}, write: {base: "{t}"}, say: "the wait doubles unless you add backoff: fixed"}
   - {in: retry, match: {backoff: *jittered}, write: *waits}
   - {in: retry, match: {backoff: *unjittered}, write: {<<: *waits, jitter: none}}
-  - {in: retry, match: {jitter: "true"}, write: {jitter: full}}
-  - {in: retry, match: {jitter: "false"}, write: {jitter: none}}
   - {in: retry, match: {budget: "{s:number}"}, write: {budget: "{s * 100}%"}}
   - {in: steps clients, match: {breaker: "true"}, write: {breaker: {failures: 5, open_for: 30s}}}
   - {in: breaker, match: {threshold|failure_threshold|error_threshold: "{n:count}"}, write: {failures: "{n}"}}
   - in: breaker
     match: {failure_ratio|threshold|failure_threshold|error_threshold|error_rate: "{s:number}"}
     write: {failure_ratio: "{s * 100}%"}
-  - {in: *callers, match: {pool|pool_size|connections|max_connections: "{n:count}"}, write: {connections: {max: "{n}"}}}
+  - in: steps
+    match: {call: "{c:component}.{op}", pool|pool_size|connections|max_connections: "{n:count}"}
+    write: {call: "{c}.{op}"}
+    add: {components: {"{c}": {client: {connections: {max: "{n}"}}}}}
+    say: "each server then has one pool for all its calls to {c}"
+  - in: steps
+    match: {pool|pool_size|connections|max_connections: "{n:count}"}
+    say: "steps share a pool by its name, as in connections: {{name: db, max: {n}}}, and connections: {{name: db}} in the others"
+  - {in: clients client, match: {pool|pool_size|connections|max_connections: "{n:count}"}, write: {connections: {max: "{n}"}}}
   - {in: steps clients, match: {hedge: {after|delay: "{t}"}}, write: {hedge_after: "{t}"}}
   - in: &callees service sql cache key_value object_store
     match: {retry|retries|max_retries: "{n:count}"}
@@ -331,7 +333,7 @@ scenarios:
   - {in: sql cache key_value, match: {pool|connection_pool: *pool}, write: {client: *connections}, say: *pooled}
   - in: service
     match: {pool|pool_size|db_pool|connection_pool|connections: "{n:count}"}
-    say: "a pool goes beside the call, as in {{call: db.read, connections: {{max: {n}}}}}"
+    say: "a pool goes into the component that is called, as in db: {{client: {{connections: {{max: {n}}}}}}}; each caller has one"
   - in: sql cache key_value
     match: {pool|pool_size|connection_pool: "{n:count}"}
     write: {client: {connections: {max: "{n}"}}}
@@ -339,10 +341,10 @@ scenarios:
   - {in: sql cache key_value, match: {pool|connection_pool: "{m:map}"}, write: {client: {connections: "{m}"}}, say: *pooled}
   - in: service
     match: {pool|pools|pool_size|db_pool|connection_pool|connections: "{v}"}
-    say: "a pool goes beside the call, as in {{call: db.read, connections: {{max: 10}}}}"
+    say: "a pool goes into the component that is called, as in db: {{client: {{connections: {{max: 10}}}}}}; each caller has one"
 
   # Kinds. The keys of a component are checked only after a rule has written a known kind.
-  - {in: "*", match: {kind: autoscaler|autoscaling|scaler}, write: {kind: controller}}
+  - {in: "*", match: {kind: autoscaling|scaler}, write: {kind: controller}}
   - in: "*"
     match:
       kind: &gateways api_gateway|api-gateway|apigateway|gateway|proxy|reverse_proxy|ingress|router|waf
@@ -366,9 +368,9 @@ scenarios:
       chat: {{kind: service, on: {{send: [{{work: 1ms}}, {{call: sockets.push, not_found: []}}]}}}},
       sockets: {{kind: push_service, replicas: 2, users: 1k, connected: 1k, deliver: users.deliver, reconnect_after: 1s}}}}
   - {in: push_service, match: {on|endpoints|handlers: "{m}"}, say: *sockets_example}
-  - {in: "*", match: {kind: websockets|websocket_server|websocket_gateway|ws|ws_gateway|socket_server|sse}, write: {kind: push_service}}
+  - {in: "*", match: {kind: push|websockets|websocket_server|websocket_gateway|ws|ws_gateway|socket_server|sse}, write: {kind: push_service}}
   - in: "*"
-    match: {kind: worker|workers|consumer|processor|app|api|server|backend|frontend|microservice|container|deployment|http|grpc}
+    match: {kind: workers|consumer|processor|app|api|server|backend|frontend|container|deployment|http|grpc}
     write: {kind: service}
   - in: "*"
     match:
@@ -385,7 +387,7 @@ scenarios:
     say: "its operation is {self}.call, unless you rename it"
   - {in: "*", match: {kind: *external}, write: {kind: service}, say: "it only waits, as in on: {{charge: [{{wait: 200ms}}]}}"}
   - {in: "*", match: {kind: topic|pubsub|pub_sub|stream|broker|bus|event_bus|message_bus|mq|sns|kinesis}, write: {kind: queue}}
-  - {in: "*", match: {kind: blob|blobs|blob_store|blob_storage|bucket|object_storage|gcs}, write: {kind: object_store}}
+  - {in: "*", match: {kind: blob|blobs|bucket|gcs}, write: {kind: object_store}}
   - in: "*"
     match: {kind: cron|cronjob|scheduler|timer, every|interval|period: "{t:duration}"}
     write: {kind: clients, arrivals: {constant: "{1h / t}/h"}}
@@ -541,6 +543,7 @@ scenarios:
     match: {lease|coalesce|single_flight|singleflight|request_coalescing: "true"}
     write: {lease: 1s}
     say: the others wait this long for the first caller
+  - {in: cdn, match: {behind|origin: {call: "{op}"}}, write: {origin: "{op}"}}
   - {in: cdn, match: {origin|to|backend: "{c:service}"}, write: {origin: "{c_operation}"}}
   - {in: cdn, match: {origin|to|backend: "{c:object_store}"}, write: {origin: "{c}.get"}}
   - {in: cdn, match: {latency|edge_latency: "{t:duration}"}, say: "the users' network is a key of clients, one way: access: {t / 2}"}
@@ -568,8 +571,6 @@ scenarios:
     write: {}
     say: &lag "the lag is a result of the network and of apply; expect can limit lag({self})"
   - {in: sql, match: {replication: {mode|type: "{m}", "lag|delay?": "{t}"}}, write: {replication: "{m}"}, say: *lag}
-  - {in: sql, match: {replication: synchronous}, write: {replication: sync}}
-  - {in: sql, match: {replication: asynchronous}, write: {replication: async}}
   - {in: sql, match: {failover: true|auto|automatic}, write: {}, say: "with replicas: 2 or more, one is promoted after fail_over_after"}
   - in: sql
     match: {failover: {after|detect|detection|timeout|time: "{t}", "promote|promotion?": "{p}"}}
@@ -665,10 +666,6 @@ scenarios:
 
   # Regions and the top of the file
   - in: scenario
-    match: {regions: "{l:list}"}
-    each: {of: l, match: "{r:text}", write: {"{r}": {}}}
-    write: {regions: "{entries}"}
-  - in: scenario
     match: {zones|availability_zones: "{n:count}"}
     write: {regions: {main: {zones: "{n}"}}}
     say: a component, also a balancer, has one replica by default, and then dies with its zone
@@ -683,7 +680,6 @@ scenarios:
     say: "latencies are one way, as in links: [{{between: [east, west], latency: 40ms}}]; within a region, see napkin help regions"
   - {in: links, match: {rtt|round_trip: "{t:duration}"}, write: {latency: "{t / 2}"}, say: a latency is one way}
   - {in: links, match: {from: "{a}", to: "{b}"}, write: {between: ["{a}", "{b}"]}}
-  - {in: scenario, match: {duration: "{t}"}, write: {run: {duration: "{t}"}}}
   - {in: scenario, match: {simulation|sim|simulate: "{m:map}"}, write: {run: "{m}"}}
   - {in: scenario, match: {seed: "{n}"}, write: {run: {seed: "{n}"}}}
 

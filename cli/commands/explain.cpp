@@ -131,7 +131,9 @@ int explain_scenario(const ExplainArguments& arguments) {
     const auto is_its = [&one](const ExplainedLine& line) {
       return line.path.find("components." + one.component + ".") != std::string::npos;
     };
-    if (std::ranges::any_of(wanted, is_its)) {
+    if (one.component.empty() && arguments.path.empty()) {
+      fmt::print("# {}\n", printable(one.text));
+    } else if (std::ranges::any_of(wanted, is_its)) {
       fmt::print("# In {}, {}\n", printable(one.component), printable(one.text));
     }
   }

@@ -5,6 +5,8 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
+import yaml
+
 from .job import ROOT, SCENARIOS, Job, RenewError, run
 from .options_page import options_page
 from .record import Record, read
@@ -50,11 +52,33 @@ def library_only() -> str:
     return text
 
 
+def short_forms(rules: str) -> str:
+    """The table of the short forms, with capitals for their variables."""
+    def written(form: object) -> str:
+        if isinstance(form, dict):
+            return "{" + ", ".join(f"{written(key)}: {written(value)}" for key, value in form.items()) + "}"
+        if isinstance(form, list):
+            return "[" + ", ".join(map(written, form)) + "]"
+        text = re.sub(r"\{(\w+)(:\w+)?\}", lambda variable: variable[1].upper(), str(form))
+        return re.sub(r"\{(.+?)\}", lambda formula: f"({formula[1].upper()})", text).replace("|", " or ")
+
+    text = ("\n## Short forms\n\nThese are accepted too. `napkin explain` prints their long forms, and ends with a line for each. "
+            "An editor that checks\nthe schema knows only the long forms.\n\n| in | you may write | it means |\n|---|---|---|\n")
+    for rule in yaml.load(rules, yaml.BaseLoader):
+        places = "any component" if rule["in"] == "*" else ", ".join(rule["in"].replace("*.", "").split())
+        meaning = written(rule["write"])[1:-1]
+        if "each" in rule:
+            meaning = meaning.replace("ENTRIES", written(rule["each"]["write"])[:-1] + ", ...}")
+        text += f"| {places} | `{written(rule['match'])[1:-1]}` | `{meaning}` |\n"
+    return text
+
+
 def glossary(topics: list[Topic]) -> str:
     """The rows of the vocabulary, grouped by their first topic."""
     links = {"*": "other kinds"} | {topic.name: topic.link for topic in topics}
     sections: dict[str, list[str]] = {}
-    for line in read(ROOT / "models/vocabulary.txt").splitlines():
+    table, _, forms = read(ROOT / "models/vocabulary.txt").partition("\nshort_forms:")
+    for line in table.splitlines():
         if line and not line.startswith("#"):
             places, key, common, words, meaning = (field.strip().replace("<", "&lt;") for field in line.split("|"))
             named = places.split() if len(places.split()) <= 8 else [*places.split()[:2], "*"]
@@ -69,7 +93,7 @@ def glossary(topics: list[Topic]) -> str:
             "`napkin help WORD` looks a word up.\n")
     for topic, rows in sections.items():
         text += f"\n## {links[topic]}\n\n| you may know it as | in napkin | meaning |\n|---|---|---|\n{''.join(rows)}"
-    return text
+    return text + short_forms(forms)
 
 
 def generate(job: Job) -> dict[Path, str]:

@@ -117,7 +117,7 @@ Node load_named(const Node& name, Diagnostics& diagnostics) {
   return root;
 }
 
-Node with_bases(const Node& root, Diagnostics& diagnostics) {
+Node with_bases(const Node& root, Diagnostics& diagnostics, std::vector<Translation>* readings) {
   std::vector<std::filesystem::path> chain = {identity_of(root)};
   std::vector<Node> layers = {root};
   while (const Node extends = layers.back().at(kExtends)) {
@@ -133,11 +133,12 @@ Node with_bases(const Node& root, Diagnostics& diagnostics) {
     chain.push_back(file);
     layers.push_back(base);
   }
-  Node result = with_own_names(layers.back(), {}, {"scenario"}, diagnostics);
+  Node result = with_own_names(layers.back(), {}, {"scenario"}, diagnostics, readings);
   for (std::size_t above = layers.size() - 1; above > 0; --above) {
     result = merge(
         result,
-        with_own_names(without(layers[above - 1], {kExtends}), result, {"scenario"}, diagnostics));
+        with_own_names(
+            without(layers[above - 1], {kExtends}), result, {"scenario"}, diagnostics, readings));
   }
   return result;
 }

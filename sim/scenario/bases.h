@@ -3,6 +3,7 @@
 #include <string>  // string
 #include <vector>  // vector
 
+#include "sim/scenario/own_settings.h"
 #include "sim/yaml/diagnostic.h"
 #include "sim/yaml/node.h"
 
@@ -21,7 +22,9 @@ namespace napkin {
 [[nodiscard]] Node load_named(const Node& name, Diagnostics& diagnostics);
 
 /// The scenario merged over the files that it extends, directly or not, without `extends`. Reports
-/// mistakes and then returns an absent node.
-[[nodiscard]] Node with_bases(const Node& root, Diagnostics& diagnostics);
+/// mistakes and then returns an absent node. `readings` gets the common names and short forms.
+[[nodiscard]] Node with_bases(const Node& root,
+                              Diagnostics& diagnostics,
+                              std::vector<Translation>* readings = nullptr);
 
 }  // namespace napkin

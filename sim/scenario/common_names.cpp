@@ -1,59 +1,103 @@
 #include "sim/scenario/common_names.h"
 
+#include <cstddef>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
+#include "sim/scenario/short_forms.h"
 #include "sim/schema/vocabulary.h"
 
 namespace napkin {
 
 namespace {
 
-/// Nothing if there is no common name.
-std::optional<Node> renamed(const Node& node,
-                            const Node& base,
-                            const KeySite& around,
-                            Diagnostics& diagnostics) {
-  bool has_changed = false;
-  const auto update = [&](Node& value, const Node& below, const KeySite& site) {
-    if (const std::optional<Node> changed =
-            value.is_scalar() ? std::nullopt : renamed(value, below, site, diagnostics)) {
-      value = *changed;
-      has_changed = true;
+/// Replaces the common names and the short forms below a node.
+class Renamer {
+ public:
+  /// `readings` may be null.
+  Renamer(Diagnostics& diagnostics,
+          std::vector<Translation>* readings,
+          std::map<std::string, Node> components = {})
+      : diagnostics_(diagnostics), readings_(readings), components_(std::move(components)) {}
+
+  /// Nothing if there is none. `component` is the name of the one around the node, if any.
+  std::optional<Node> renamed(const Node& node,
+                              const Node& base,
+                              const KeySite& around,
+                              const std::string& component) {
+    const std::size_t changes_before = changes_;
+    if (node.is_list()) {
+      std::vector<Node> items = node.items();
+      for (Node& item : items) {
+        item = renamed(item, {}, around, component).value_or(item);
+      }
+      return changes_ == changes_before ? std::nullopt
+                                        : std::optional(Node::list(std::move(items), node.mark()));
     }
-  };
-  if (node.is_list()) {
-    std::vector<Node> items = node.items();
-    for (Node& item : items) {
-      update(item, {}, around);
+    if (!node.is_map()) {
+      return std::nullopt;
     }
-    return has_changed ? std::optional(Node::list(std::move(items), node.mark())) : std::nullopt;
+    // Each long form may give the map another kind, and so other names.
+    const KeySite of_base = site_of(base, around);
+    Node map = with_own_keys(node, site_of(node, of_base), component, false);
+    while (const auto form = long_form_of(map, base, site_of(map, of_base), components_)) {
+      note(component, form->text);
+      map = with_own_keys(form->map, site_of(form->map, of_base), component, false);
+    }
+    const KeySite site = site_of(map, of_base);
+    std::vector<NodeEntry> entries = with_own_keys(map, site, component, true).entries();
+    for (NodeEntry& entry : entries) {
+      if (!has_free_names(entry.key) && !entry.value.is_scalar()) {
+        entry.value = renamed(entry.value,
+                              base.at(entry.key),
+                              site_below(site, entry.key),
+                              site.path.ends_with("components.") ? entry.key : component)
+                          .value_or(entry.value);
+      }
+    }
+    return changes_ == changes_before ? std::nullopt
+                                      : std::optional(Node::map(std::move(entries), node.mark()));
   }
-  const KeySite site = site_of(node, site_of(base, around));
-  std::vector<NodeEntry> entries = node.entries();
-  for (NodeEntry& entry : entries) {
-    if (const std::string own = own_name(site, entry.key); own != entry.key) {
-      if (find_in(entries, own, &NodeEntry::key) != nullptr) {
-        diagnostics.error(
+
+ private:
+  void note(const std::string& component, const std::string& text) {
+    ++changes_;
+    if (readings_ != nullptr) {
+      readings_->push_back({component, text});
+    }
+  }
+
+  /// A second name for one key stays. With `refuses`, it is a mistake.
+  Node with_own_keys(Node map, const KeySite& site, const std::string& component, bool refuses) {
+    for (std::size_t index = 0; index < map.entries().size(); ++index) {
+      const NodeEntry& entry = map.entries()[index];
+      const std::string own(key_for_common_name(site, entry.key));
+      if (!own.empty() && map.find(own) == nullptr) {
+        note(component, entry.key + " is " + own);
+        std::vector<NodeEntry> entries = map.entries();
+        entries[index].key = own;
+        map = Node::map(std::move(entries), map.mark());
+      } else if (!own.empty() && refuses) {
+        diagnostics_.error(
             entry,
             fmt::format(
                 "{} is another name for {}, which is set too", quote(entry.key), quote(own)),
             "write only one of them");
-        continue;
       }
-      entry.key = own;
-      has_changed = true;
     }
-    if (!has_free_names(entry.key)) {
-      update(entry.value, base.at(entry.key), site_below(site, entry.key));
-    }
+    return map;
   }
-  return has_changed ? std::optional(Node::map(std::move(entries), node.mark())) : std::nullopt;
-}
+
+  Diagnostics& diagnostics_;
+  std::vector<Translation>* readings_;
+  std::map<std::string, Node> components_;
+  std::size_t changes_ = 0;
+};
 
 void add_written_components(const Node& node, std::map<std::string, Node>& all) {
   for (const NodeEntry& entry : node.entries()) {
@@ -92,14 +136,19 @@ std::optional<Node> renamed_call(const Node& call, const std::map<std::string, N
 
 std::optional<Node> renamed_calls(const Node& node,
                                   std::string_view key,
-                                  const std::map<std::string, Node>& components) {
+                                  const std::map<std::string, Node>& components,
+                                  std::vector<Translation>* readings) {
   if (node.is_scalar()) {
-    return is_among(key, "call calls publish origin") ? renamed_call(node, components)
-                                                      : std::nullopt;
+    const std::optional<Node> own =
+        is_among(key, "call calls publish origin") ? renamed_call(node, components) : std::nullopt;
+    if (own && readings != nullptr) {
+      readings->push_back({"", node.text() + " is " + own->text()});
+    }
+    return own;
   }
   bool has_changed = false;
   const auto update = [&](Node& value, std::string_view name) {
-    if (const std::optional<Node> changed = renamed_calls(value, name, components)) {
+    if (const std::optional<Node> changed = renamed_calls(value, name, components, readings)) {
       value = *changed;
       has_changed = true;
     }
@@ -146,8 +195,9 @@ std::string own_name(const KeySite& site, const std::string& name) {
 Node with_own_names(const Node& node,
                     const Node& base,
                     const KeySite& site,
-                    Diagnostics& diagnostics) {
-  return renamed(node, base, site, diagnostics).value_or(node);
+                    Diagnostics& diagnostics,
+                    std::vector<Translation>* readings) {
+  return Renamer(diagnostics, readings).renamed(node, base, site, "").value_or(node);
 }
 
 std::map<std::string, Node> written_components(const Node& root) {
@@ -156,8 +206,13 @@ std::map<std::string, Node> written_components(const Node& root) {
   return all;
 }
 
-Node with_own_operations(const Node& root) {
-  return renamed_calls(root, "", written_components(root)).value_or(root);
+Node with_all_own_names(const Node& root,
+                        Diagnostics& diagnostics,
+                        std::vector<Translation>* readings) {
+  const Node named = Renamer(diagnostics, readings, written_components(root))
+                         .renamed(root, {}, {"scenario"}, "")
+                         .value_or(root);
+  return renamed_calls(named, "", written_components(named), readings).value_or(named);
 }
 
 bool has_free_names(const std::string& key) {

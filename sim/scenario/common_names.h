@@ -1,11 +1,13 @@
 #pragma once
 
-// Common names, such as `instances`, are replaced by the keys of their kinds before anything is
-// merged or read. So all later code knows each key by one name.
+// Common names, such as `instances`, and short forms are replaced by the keys of their kinds before
+// anything is merged or read. So all later code knows each key by one name.
 
 #include <map>
 #include <string>
+#include <vector>
 
+#include "sim/scenario/own_settings.h"
 #include "sim/schema/vocabulary.h"
 #include "sim/yaml/diagnostic.h"
 #include "sim/yaml/node.h"
@@ -21,18 +23,23 @@ namespace napkin {
 /// The key for which `name` stands there, or else `name`.
 [[nodiscard]] std::string own_name(const KeySite& site, const std::string& name);
 
-/// Replaces the common names in a part of a scenario. `base` is the value that it will be merged
-/// over, which may have the kind of a component.
+/// Replaces the common names and the short forms in a part of a scenario. `base` is the value that
+/// it will be merged over, which may have the kind of a component. `readings` gets each
+/// replacement.
 [[nodiscard]] Node with_own_names(const Node& node,
                                   const Node& base,
                                   const KeySite& site,
-                                  Diagnostics& diagnostics);
+                                  Diagnostics& diagnostics,
+                                  std::vector<Translation>* readings = nullptr);
 
 /// Each map with a kind, by its key. The node is absent if the name has several kinds.
 [[nodiscard]] std::map<std::string, Node> written_components(const Node& root);
 
-/// Replaces the common names of operations in the calls of a whole scenario.
-[[nodiscard]] Node with_own_operations(const Node& root);
+/// The same for a whole scenario, in which operations have common names too, and short forms may
+/// name its components.
+[[nodiscard]] Node with_all_own_names(const Node& root,
+                                      Diagnostics& diagnostics,
+                                      std::vector<Translation>* readings = nullptr);
 
 /// True for a key whose value has names that the user chooses.
 [[nodiscard]] bool has_free_names(const std::string& key);

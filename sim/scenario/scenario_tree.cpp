@@ -224,9 +224,10 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
     diagnostics.error(root, "a scenario is a map of keys", "create one with napkin init");
   }
   const std::string folder = root && root.mark().source ? root.mark().source->folder : "";
+  std::vector<Translation> readings;
   if (diagnostics.empty()) {
     static_cast<void>(read_variations(root, diagnostics));
-    root = without_variations(with_bases(root, diagnostics));
+    root = without_variations(with_bases(root, diagnostics, &readings));
   }
   const Node declared = root.at("params");
   std::vector<Setting> later;
@@ -243,7 +244,9 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
       diagnostics.empty() ? put_in_parameters(root, declared, diagnostics) : empty_tree();
   if (!later.empty()) {
     const std::size_t mistakes_before = diagnostics.count();
-    Node changed = tree.root ? tree.root : root;
+    Diagnostics repeated;  // the pass over the whole scenario reports them
+    Node changed =
+        tree.root ? with_own_names(tree.root, {}, {"scenario"}, repeated, &readings) : root;
     for (const Setting& setting : later) {
       changed = changed.is_map() ? apply_setting(changed, setting, folder, diagnostics) : changed;
     }
@@ -251,7 +254,8 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
   }
   if (tree.root) {  // after the parameters and imports, which can name a product
     tree.root = with_kinds_of_products(tree.root);
-    tree.root = with_own_operations(with_own_names(tree.root, {}, {"scenario"}, diagnostics));
+    tree.translations = std::move(readings);
+    tree.root = with_all_own_names(tree.root, diagnostics, &tree.translations);
     tree.root = with_middles(
         with_products(tree.root, diagnostics, &tree.translations), ranges, diagnostics);
   }

@@ -67,8 +67,13 @@ bool Term::has_word(std::string_view word) const {
   return !wanted.empty() && (is_listed(common_names, " ") || is_listed(words, ","));
 }
 
+std::string_view short_forms_text() {
+  return kVocabulary.substr(kVocabulary.find("\nshort_forms:"));
+}
+
 const std::vector<Term>& vocabulary() {
-  static const std::vector<Term> kTerms = read_terms(kVocabulary);
+  static const std::vector<Term> kTerms =
+      read_terms(kVocabulary.substr(0, kVocabulary.size() - short_forms_text().size()));
   return kTerms;
 }
 

@@ -28,6 +28,9 @@ struct Term {
 
 [[nodiscard]] const std::vector<Term>& vocabulary();
 
+/// The end of the table, which is YAML.
+[[nodiscard]] std::string_view short_forms_text();
+
 /// Where a map of a scenario is.
 struct KeySite {
   std::string place{};    ///< the nearest one around it; empty if unknown

@@ -172,7 +172,11 @@ void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) 
         "the other brokers would hold nothing: leave them out, or add partitions or replicas");
   }
   if (options.replicas > options.brokers) {
-    places.error("replicas", "expected at most one copy of a partition on each broker");
+    places.error(
+        "replicas",
+        "expected at most one copy of a partition on each broker",
+        "replicas counts the copies of each partition, and brokers the servers; add brokers: " +
+            std::to_string(options.replicas));
   }
   if (options.in_sync_min > options.replicas) {
     places.error("in_sync_min", "expected at most the number of replicas");

@@ -9,10 +9,10 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
-#include "sim/compile/hints/patterns.h"
 #include "sim/compile/hints/word_meanings.h"
 #include "sim/component/component_kind.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/patterns.h"
 #include "sim/scenario/product.h"
 #include "sim/spec/timeline_verb.h"
 #include "sim/yaml/loader.h"
@@ -36,12 +36,6 @@ const Node& correction_rules() {
 
 Mark mark_of_correction() {
   return {std::make_shared<const Source>(Source{"correction", ""})};
-}
-
-/// As it would stand in a map or a list.
-std::string line_for(const Node& node) {
-  const std::string text = yaml_text(node);
-  return node.is_map() ? text.substr(1, text.size() - 2) : text;
 }
 
 /// The file may have a common name for the key.
@@ -70,13 +64,6 @@ std::string edit_in_words(const Correction& edit, const MistakeContext& context)
     text += " in place of " + removed;
   }
   return text + (edit.added.entries().empty() ? "" : ", and add " + line_for(edit.added));
-}
-
-bool is_rule_for(const Node& rule, const KeySite& site) {
-  return std::ranges::any_of(site.names(), [&rule](const auto& name) {
-    const std::string whole = name.first + "." + name.second;
-    return is_among(whole.substr(0, whole.size() - 1), rule.at("in").text());
-  });
 }
 
 std::optional<Correction> by_rule(const Node& rule,
@@ -126,6 +113,22 @@ Correction moved_value(const MistakenKey& at, std::string_view path, Node value,
   return edit;
 }
 
+/// The topic of the help that has the keys of a map.
+std::string topic_of(const KeySite& site) {
+  auto names = site.names();
+  std::erase_if(names, [](const auto& name) { return name.first == "*"; });
+  return names.back().first;
+}
+
+/// For a mistake that has no hint of its own.
+std::string last_hint(const MistakeContext& context) {
+  const MistakenKey* const at = context.map           ? &*context.map
+                                : context.way.empty() ? nullptr
+                                                      : &context.way.front();
+  return fmt::format("napkin help {} explains the keys and their values",
+                     at == nullptr || at->site.place.empty() ? "scenario" : topic_of(at->site));
+}
+
 /// For a key that nothing here resembles.
 std::string hint_without_edit(const Diagnostic& mistake, const MistakenKey& at) {
   if (at.site.place == "scenario" && at.site.path == "timeline.") {
@@ -133,10 +136,8 @@ std::string hint_without_edit(const Diagnostic& mistake, const MistakenKey& at) 
                        fmt::join(collected(timeline_verbs(), &VerbKind::name), ", "));
   }
   const bool is_whole_list = mistake.meant.empty() && !mistake.lists_in_part;
-  auto names = at.site.names();
-  std::erase_if(names, [](const auto& name) { return name.first == "*"; });
   const std::string keys =
-      is_whole_list ? mistake.hint : "napkin help " + names.back().first + " lists the keys";
+      is_whole_list ? mistake.hint : "napkin help " + topic_of(at.site) + " lists the keys";
   const std::vector<std::string> meanings = meanings_of(at.key);
   return meanings.empty() ? keys : keys + ". " + meanings.front();
 }
@@ -234,7 +235,7 @@ std::vector<Correction> corrections_for(const Diagnostic& mistake, const Mistake
       all.push_back(edit);
     }
   }
-  all.push_back({.hint = mistake.hint});
+  all.push_back({.hint = mistake.hint.empty() ? last_hint(context) : mistake.hint});
   return all;
 }
 

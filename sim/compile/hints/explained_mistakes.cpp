@@ -7,11 +7,11 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/hints/correction_rules.h"
-#include "sim/compile/hints/patterns.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/common_names.h"
 #include "sim/scenario/parameters.h"
+#include "sim/scenario/patterns.h"
 #include "sim/scenario/with_products.h"
 
 namespace napkin {
@@ -207,7 +207,7 @@ class MistakeExplainer {
     }
     --trials_left_;
     Diagnostics found;
-    tree.root = with_own_operations(with_own_names(tree.root, {}, {"scenario"}, found));
+    tree.root = with_all_own_names(tree.root, found);
     if (edit.written.at("like")) {
       Diagnostics of_known_products;
       tree.root = with_products(tree.root, of_known_products);

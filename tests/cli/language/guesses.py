@@ -40,6 +40,7 @@ EDIT = re.compile(r"(?:did you mean \S+ )?"
                   r"(?:write (?P<new>.+?)(?: in place of (?P<old>[\w ]+))?|remove (?P<gone>[\w ]+))"
                   r"(?:, and add (?P<added>.+?))?(?:; .*)?")
 RULES = yaml.load((SOURCE / "models/corrections.yaml").read_text(), yaml.CSafeLoader)
+SHORT_FORMS = yaml.load((SOURCE / "models/vocabulary.txt").read_text().partition("\nshort_forms:")[2], yaml.CBaseLoader)
 
 
 def napkin(*arguments):
@@ -132,11 +133,11 @@ def read_guesses():
         if line.startswith("["):
             place = line[1:-1]
         elif not line.startswith("#"):
-            yield place, *re.split(r" ([=~]>) ?", line)
+            yield place, *re.split(r" ([=~]>|==(?= [a-z_]+:)) ?", line)
 
 
 def each_hint_keeps_the_meaning():
-    rows = list(read_guesses())[::8 if "NAPKIN_SAMPLE" in os.environ else 1]
+    rows = [row for row in read_guesses() if row[2] != "=="][::8 if "NAPKIN_SAMPLE" in os.environ else 1]
     systems = [system_with(place, guess) for place, guess, _, _ in rows]
     wrong, edited = [], []
     for (place, guess, arrow, wanted), system, errors in zip(rows, systems, errors_of(systems), strict=True):
@@ -151,6 +152,43 @@ def each_hint_keeps_the_meaning():
     assert not wrong, "\n".join(wrong)
 
 
+def each_short_form_is_accepted_and_explained():
+    rows = [row for row in read_guesses() if row[2] == "=="]
+    for place, guess, _, wanted in rows[::4 if "NAPKIN_SAMPLE" in os.environ else 1]:
+        (folder / "s.yaml").write_text(as_text(system_with(place, guess)))
+        text = printed("explain", "s.yaml")
+        assert re.search(r"^# .* is ", text, re.M), guess
+        assert parsed(text) == explained(system_with(place, wanted)), guess
+    for rule in SHORT_FORMS:
+        words = [value for value in rule["match"].values() if isinstance(value, str) and "{" not in value]
+        patterns = [*(rf"\b({key}):" for key in rule["match"]), *(rf": ({word})\b" for word in words)]
+        assert any(all(re.search(pattern, row[1]) for pattern in patterns) for row in rows), rule
+
+
+def short_forms_mix_with_settings_bases_and_products():
+    short = parsed(SMALL.replace("{poisson: 100/s}", '"{load}"').replace("rows.read", "rows.read, retries: 3")
+                   + "params: {load: 100/s}")
+    for setting, retries in ("web.on.view[0].retry.retries=5", "5"), ("web.on.view[0].retries=6", "6"):
+        parts = explained(short, "--set", setting, "--set", "users.arrivals.times=2")["components"]
+        assert parts["web"]["on"]["view"][0]["retry"]["retries"] == retries, setting
+        assert (parts["users"]["arrivals"]["poisson"], parts["users"]["arrivals"]["times"]) == ("100/s", "2")
+    (folder / "base.yaml").write_text(as_text(system_with("components.front", "retry: {retries: 1, wait: 2s}")))
+    above = {"napkin": "1", "extends": "base.yaml", "components": {"front": {"retries": "4"}}}
+    assert explained(above)["components"]["front"]["retry"].items() >= {"retries": "4", "wait": "2s"}.items()
+    # A parameter may have the long form, and a product has its own words.
+    listed = system_with("components.front", 'to: "{calls}" ++ params: {calls: [web.view]}')
+    assert explained(listed)["components"]["front"]["to"] == ["web.view"]
+    explained(system_with("components.front", "like: haproxy, retries: 2"))
+    assert "retries: 2 is retry.retries: 2" in printed("explain", "s.yaml")
+
+
+def each_error_has_a_hint():
+    mistakes = [("components.jobs", "replicas: 3"), ("components.jobs", "in_sync_min: 9"),
+                ("components.web", "weights: [1]"), ("components.users", "population: 5, retry: {base: 9s, cap: 1s}")]
+    for errors in errors_of([system_with(*one) for one in mistakes]):
+        assert errors and all(one["hint"] for one in errors), errors
+
+
 def each_rule_has_a_guess_with_its_keys():
     guesses = [row[1] for row in read_guesses()]
     for rule in RULES["scenarios"]:
@@ -160,12 +198,12 @@ def each_rule_has_a_guess_with_its_keys():
 
 
 def no_mistake_hides_another():
-    system = system_with("components.new", "kind: postgres, read_replicas: 2 ++ regions: [a, b], "
+    system = system_with("components.new", "kind: database, standbys: 2 ++ regions: {a: {}, b: {}}, "
                          "network: {latency: [{between: [a, b], rtt: 80ms}]}, thresholds: [p99 < 1s], "
                          "faults: [{at: 1s, flush: memo}]")
     del system["timeline"]
     hints = [one["hint"] for one in errors_of([system])[0]]
-    wanted = ["kind: sql", "replicas: 3", "regions:", "links:", "latency: 40ms", "p99(view)", "memo.clear"]
+    wanted = ["kind: sql", "replicas: 3", "links:", "latency: 40ms", "p99(view)", "memo.clear"]
     assert len(hints) == len(wanted), hints
     assert all(text in hint for text, hint in zip(wanted, hints, strict=True)), hints
 
@@ -229,6 +267,9 @@ def help_begins_with_the_usual():
 with tempfile.TemporaryDirectory() as temporary:
     folder = pathlib.Path(temporary)
     each_hint_keeps_the_meaning()
+    each_short_form_is_accepted_and_explained()
+    short_forms_mix_with_settings_bases_and_products()
+    each_error_has_a_hint()
     each_rule_has_a_guess_with_its_keys()
     no_mistake_hides_another()
     everyday_options_are_short_for_settings()

@@ -27,8 +27,8 @@ components:
 run: {duration: 1s}
 """
 SHARED = {"run", "timeline", "links", "planning", "arrivals", "retry", "breaker", "connections", "client", "group"}
-TERMS = [[field.strip() for field in line.split("|")]
-         for line in (SOURCE / "models/vocabulary.txt").read_text().splitlines() if line and line[0] != "#"]
+ROWS = (SOURCE / "models/vocabulary.txt").read_text().partition("\nshort_forms:")[0]
+TERMS = [[field.strip() for field in line.split("|")] for line in ROWS.splitlines() if line and line[0] != "#"]
 
 
 def napkin(*arguments, text=""):

@@ -1,4 +1,4 @@
-#include "sim/compile/hints/patterns.h"
+#include "sim/scenario/patterns.h"
 
 #include <algorithm>
 
@@ -7,7 +7,9 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/scenario/parameters.h"
+#include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
@@ -49,6 +51,18 @@ bool is_alternative(std::string_view word, std::string_view names) {
     }
   }
   return false;
+}
+
+bool is_rule_for(const Node& rule, const KeySite& site) {
+  return std::ranges::any_of(site.names(), [&rule](const auto& name) {
+    const std::string whole = name.first + "." + name.second;
+    return is_among(whole.substr(0, whole.size() - 1), rule.at("in").text());
+  });
+}
+
+std::string line_for(const Node& node) {
+  const std::string text = yaml_text(node);
+  return node.is_map() ? text.substr(1, text.size() - 2) : text;
 }
 
 Node united(const Node& first, const Node& second) {

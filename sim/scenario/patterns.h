@@ -1,12 +1,13 @@
 #pragma once
 
-// The patterns of models/corrections.yaml, which describes them.
+// The patterns of short forms and of corrections. models/corrections.yaml describes them.
 
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "sim/schema/vocabulary.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
@@ -45,6 +46,12 @@ class PatternValues {
 
 /// True if `word` is one of the names in "a|b".
 [[nodiscard]] bool is_alternative(std::string_view word, std::string_view names);
+
+/// True if `in` of a rule names this site.
+[[nodiscard]] bool is_rule_for(const Node& rule, const KeySite& site);
+
+/// A node as it would stand in a map or a list.
+[[nodiscard]] std::string line_for(const Node& node);
 
 /// Merges maps and joins lists. Absent if both have another value for one key.
 [[nodiscard]] Node united(const Node& first, const Node& second);
