@@ -32,6 +32,14 @@ std::string paragraphs_of(const std::vector<std::string>& sentences) {
   return text;
 }
 
+std::string list_of(const std::string& heading, const std::vector<std::string>& lines) {
+  std::string text = "\n" + heading + ":\n";
+  for (const std::string& line : lines) {
+    text += "  " + wrap(printable(line), 80, 4, 2) + "\n";
+  }
+  return text;
+}
+
 std::string valid_text(const ImportOptions& options, WrittenScenario written) {
   static_cast<void>(load_written(options, written));
   return std::move(written.text);
@@ -52,14 +60,12 @@ Imported import_manifests(const ImportOptions& options, const std::string& name)
                                                : text(one.replicas, one.replicas_at),
                                 text(one.cores, one.cores_at)));
   }
-  notes.push_back(fmt::format(
-      "The manifests give a skeleton with {}. Its load, calls and times are placeholders, so "
-      "napkin plan cannot tell its capacity yet. Add --from-traces to measure them.",
-      fmt::join(collected(deployed, &Deployed::name), ", ")));
-  std::string report = paragraphs_of(notes) + "\nGuessed, the most important first:\n";
-  for (const std::string& guess : written.guesses) {
-    report += "  " + wrap(printable(guess), 80, 4, 2) + "\n";
-  }
+  notes.push_back(
+      fmt::format("The manifests give a skeleton with {}. Its load and times are placeholders, so "
+                  "napkin plan cannot tell its capacity yet. Add --from-traces to measure them.",
+                  fmt::join(collected(deployed, &Deployed::name), ", ")));
+  const std::string report = paragraphs_of(notes) + list_of("Who calls whom", written.calls) +
+                             list_of("Guessed, the most important first", written.guesses);
   return {.scenario = valid_text(options, written),
           .report = report,
           .fault = written.fault,
@@ -152,10 +158,7 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
                             paragraphs_of(verdict))};
   if (const std::vector<std::string> open = open_questions(facts, requests); !open.empty()) {
     imported.questions = facts_file_text(facts, requests);
-    imported.report += "\nnapkin plan cannot tell the capacity without these facts:\n";
-    for (const std::string& question : open) {
-      imported.report += "  " + wrap(question, 80, 4, 2) + "\n";
-    }
+    imported.report += list_of("napkin plan cannot tell the capacity without these facts", open);
   }
   return imported;
 }

@@ -21,6 +21,7 @@ struct DoubtClause {
 
 constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kScriptError, "a script failed in the trial {0}"},
+    {NoticeCode::kGuessedCall, "it is only a guess whether {0}"},
     {NoticeCode::kIgnoredSetting, "napkin ignores {0}, so the real system may do worse"},
     {NoticeCode::kAssumedValue, "it assumes {0}"},
     {NoticeCode::kMissingRecipients, "{0} lacks recipients, so it does too little work"},

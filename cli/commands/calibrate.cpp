@@ -30,6 +30,10 @@ constexpr const char* kCalibrateFooter =
     "Status: 0 the mean error at loads that were not fitted is at most 25%; 1 it is\n"
     "larger, or the model misses a measurement; 3 the test has at most one load.";
 
+constexpr const char* kUntold =
+    " The test cannot tell in which part the time is spent. To decide that, add a column such as "
+    "utilisation(COMPONENT).";
+
 /// Arguments of `napkin calibrate`.
 struct CalibrateArguments {
   ScenarioArguments scenario;
@@ -89,6 +93,10 @@ std::string fitted_text(const traced::Calibration& calibration) {
             : fitted.is_at_end ? "    This is an end of its range. The range may be too narrow.\n"
                                : "";
   }
+  for (const std::string& rival : calibration.rivals) {
+    text += (&rival == calibration.rivals.data() ? "These fit as well:\n  " : "  ") +
+            printable(rival) + "\n";
+  }
   for (const traced::Prediction& one : calibration.fit.predictions) {
     text += one.is_saturated && one.error() <= kEvidenceErrorMax
                 ? fmt::format(
@@ -124,7 +132,7 @@ int write_calibration(const traced::Calibration& calibration,
   const bool is_derived = std::ranges::all_of(predictions, [](const traced::Prediction& one) {
     return one.latencies.empty() && !one.cpu_error && !one.step.errors;
   });
-  const std::string verdict =
+  std::string verdict =
       differs      ? "The model does not explain this test: " + *differs + "."
       : is_derived ? "The CPU times give the saving. The test has no latencies to compare."
       : is_tested
@@ -135,6 +143,9 @@ int write_calibration(const traced::Calibration& calibration,
                             ? " These differences are too small to matter for the objectives."
                             : "")
           : "The fit is unconfirmed, because the test has only one load. Measure further loads.";
+  if (!differs && !calibration.rivals.empty()) {
+    verdict += kUntold;
+  }
   const std::string fitted = fitted_text(calibration) + notes;
   write_output(
       out,

@@ -28,6 +28,7 @@
 #include "sim/base/terminal_text.h"
 #include "sim/model/topology.h"
 #include "sim/run/outsiders.h"
+#include "sim/scenario/input_basis.h"
 
 namespace napkin::cli {
 
@@ -116,33 +117,61 @@ std::string answer(const ScenarioPlan& plan,
   return reports::coloured(word, Colour::kRed, options.colour) + text.substr(word.size()) + "\n";
 }
 
-Table trials_table(const std::vector<ComponentTrial>& trials) {
+/// What follows the death of an instance.
+std::string effect_text(const ComponentTrial& trial) {
+  const planning::Outage& outage = trial.worst;
+  const std::string length =
+      reports::duration(reports::two_digits(static_cast<double>(outage.length.count())));
+  if (trial.awaits_replacement) {
+    return "requests fail for " + length + ", until it is replaced";
+  }
+  if (trial.is_single_point()) {
+    return !outage.is_lasting || trial.overloads
+               ? "the others cannot carry the load"
+               : fmt::format("{} of {} requests get no answer",
+                             reports::whole_percent(outage.unanswered),
+                             outage.operation);
+  }
+  const std::string after = outage.length >= 1s && outage.failed > 0 ? " after " + length : "";
+  const std::string peers =
+      !outage.is_known
+          ? (outage.is_lasting ? "no answers until the short run ends" : "too few requests to tell")
+      : trial.peers == 0
+          ? (after.empty() ? "no request fails without it" : "service returns" + after)
+      : trial.peers == 1 ? "the other one takes over" + after
+                         : "others take over" + after;
+  return peers + (trial.fails_if_silent ? ", unless it is silent" : "");
+}
+
+Table trials_table(const ScenarioPlan& plan, const std::vector<ComponentTrial>& trials) {
   Table table({{.heading = "killed", .width_min = 16}, {.heading = "afterwards", .width_min = 30}});
+  const std::vector<std::string> guesses = guessed_calls(plan.root);
   for (const ComponentTrial& trial : trials) {
     const std::size_t more = trial.addresses.size() - 1;
     const std::string killed =
         more == 0 ? trial.addresses.front()
                   : fmt::format("{} and {} more, one by one", trial.addresses.front(), more);
-    const std::string loss = !trial.worst.is_lasting || trial.overloads
-                                 ? "the others cannot carry the load"
-                                 : fmt::format("{} of {} requests get no answer",
-                                               reports::whole_percent(trial.worst.unanswered),
-                                               trial.worst.operation);
-    const std::string peers = !trial.worst.is_known
-                                  ? (trial.worst.is_lasting ? "no answers until the short run ends"
-                                                            : "too few requests to tell")
-                              : trial.peers == 0 ? "no request fails without it"
-                              : trial.peers == 1 ? "the other one takes over"
-                                                 : "others take over";
     const std::string untried =
         trial.untried == 0 ? "" : fmt::format("; {} not tried", trial.untried);
+    const bool is_guessed = std::ranges::any_of(guesses, [&](const std::string& one) {
+      return one.ends_with(" " + plan.parts[trial.part].name);
+    });
     table.add_row({{printable(killed + untried)},
-                   {printable(trial.is_single_point()
-                                  ? loss
-                                  : peers + (trial.fails_if_silent ? ", unless it is silent" : "")),
+                   {printable(effect_text(trial) + (is_guessed ? ", by a guess" : "")),
                     trial.is_single_point() ? Colour::kRed : Colour::kNone}});
   }
   return table;
+}
+
+/// The rows about the calls and other facts that the scenario only guesses.
+std::string guess_rows(const ScenarioPlan& plan) {
+  const std::vector<std::string> guesses = guessed_calls(plan.root);
+  const std::string placeholders = unknown_facts_warning(plan.root);
+  return (guesses.empty() ? ""
+                          : name_row("Guessed",
+                                     printable(fmt::format("whether {}", fmt::join(guesses, "; "))),
+                                     kColumn)) +
+         (placeholders.empty() ? "" : name_row("Caveat", printable(placeholders) + ".", kColumn));
 }
 
 /// "users → front → web 4ms → rows 6ms"
@@ -172,8 +201,12 @@ std::string summary(const ScenarioPlan& plan,
                     const std::string& stop_reason,
                     const reports::SummaryOptions& options) {
   const std::string table =
-      trials_table(trials).render({.width = options.width, .indent = 2, .colour = options.colour});
-  return answer(plan, trials, stop_reason, options) + "\n" + (trials.empty() ? "" : table + "\n") +
+      trials_table(plan, trials)
+          .render({.width = options.width, .indent = 2, .colour = options.colour});
+  const bool has_guesses = stop_reason.empty() && !guessed_calls(plan.root).empty();
+  return answer(plan, trials, stop_reason, options) +
+         (has_guesses ? "That rests on guessed calls.\n\n" : "\n") +
+         (trials.empty() ? "" : table + "\n") + guess_rows(plan) +
          name_row("Critical path", path_text(plan, topology), kColumn) +
          name_row("Cycles", cycles_text(plan, topology), kColumn);
 }
@@ -210,6 +243,7 @@ reports::Json graph_json(const ScenarioPlan& plan,
       {"cycles",
        collected(topology.cycles,
                  [&name](const auto& cycle) { return Json(collected(cycle, name)); })},
+      {"guessed_calls", guessed_calls(plan.root)},
       {"incomplete_reason", stop_reason},
       {"load_share", load_share},
       {"trials", collected(trials, trial)},

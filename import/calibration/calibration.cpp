@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "import/formats/input_file.h"
 #include "import/traces/cpu_trend.h"
@@ -267,6 +268,30 @@ bool narrow_axes(const Fit& fit, std::vector<Axis>& axes) {
   return has_narrowed;
 }
 
+std::vector<std::size_t> times_among(const std::vector<Axis>& axes) {
+  std::vector<std::size_t> times;
+  for (std::size_t index = 0; index < axes.size(); ++index) {
+    if (axes[index].range.lowest.kind == QuantityKind::kDuration) {
+      times.push_back(index);
+    }
+  }
+  return times;
+}
+
+/// Names the values in which each rival differs from the best fit.
+std::vector<std::string> rivals_text(const Fit& fit, const std::vector<Axis>& axes) {
+  return collected(fit.rivals, [&](const GridPoint& rival) {
+    std::vector<std::string> values;
+    for (std::size_t index = 0; index < rival.size(); ++index) {
+      if (rival[index] != fit.best[index]) {
+        values.push_back(axes[index].range.path + ": " +
+                         fitted_value_text(axes[index].at(rival[index])));
+      }
+    }
+    return fmt::format("{}", fmt::join(values, " with "));
+  });
+}
+
 /// The earlier tests stay, unless this one repeats their loads.
 EvidenceKeys evidence_after(StepSimulator& simulator,
                             const StepSimulator::Values& values,
@@ -344,11 +369,12 @@ Calibration calibrate(const CalibrationOptions& options) {
     return simulator.predict(values_at(point), step, highest);
   };
   Fit& fit = calibration.fit;
-  fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict);
+  const std::vector<std::size_t> times = times_among(ranges);
+  fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict, times);
   if (narrow_axes(fit, ranges)) {
-    fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict);
+    fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict, times);
   }
-
+  calibration.rivals = rivals_text(fit, ranges);
   for (std::size_t index = 0; index < fit.best.size();
        ++index) {  // if no limit fits as well, it stays unknown
     fit.best[index] =

@@ -30,6 +30,7 @@ struct FittedRange {
 struct Calibration {
   std::vector<FittedRange> ranges{};
   Fit fit{};
+  std::vector<std::string> rivals{};  ///< of the fit: "params.web: 5ms with params.db: 100us"
   bool has_even_arrivals = false;
   std::vector<std::string> notes{};
   EvidenceKeys evidence{};  ///< that of the scenario, with this test

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <utility>
 
+#include "sim/base/ranges.h"
 #include "sim/random/math.h"
 #include "sim/spec/evidence_keys.h"
 
@@ -14,10 +16,15 @@ namespace {
 
 using StepNumbers = std::vector<std::size_t>;
 
+/// A fit whose error is larger by at most this much explains the test about as well.
+constexpr double kAsGood = 0.05;
+
 class GridSearch {
  public:
-  GridSearch(const std::vector<LoadStep>& steps, const Predictor& predict)
-      : steps_(steps), predict_(predict) {}
+  GridSearch(const std::vector<LoadStep>& steps,
+             const Predictor& predict,
+             const std::vector<std::size_t>& times)
+      : steps_(steps), predict_(predict), times_(times) {}
 
   const Prediction& predicted(const GridPoint& point, std::size_t step) {
     const auto [found, is_new] = known_.try_emplace({point, step});
@@ -52,9 +59,32 @@ class GridSearch {
     return sum / weights;
   }
 
+  /// A rival lies beyond worse points, so the search goes on from one that is better.
+  GridPoint best(const GridPoint& start, const StepNumbers& fitted) {
+    GridPoint point = nearest_best(start, fitted);
+    GridPoint other = point;
+    for (const GridPoint& one : rivals(point, fitted)) {
+      other = error(one, fitted) < error(other, fitted) - 1e-4 ? one : other;
+    }
+    return other == point ? point : nearest_best(other, fitted);
+  }
+
+  std::vector<GridPoint> rivals(const GridPoint& point, const StepNumbers& fitted) {
+    std::vector<GridPoint> found;
+    for (const std::size_t shorter : times_) {
+      for (const std::size_t longer : times_) {
+        if (const auto one =
+                shorter == longer ? std::nullopt : rival(point, shorter, longer, fitted)) {
+          add_once(found, *one);
+        }
+      }
+    }
+    return found;
+  }
+
   /// Moves while that helps, and then halves the distance. Two ranges also move together, because
   /// one value can make up for another.
-  GridPoint best(GridPoint point, const StepNumbers& fitted) {
+  GridPoint nearest_best(GridPoint point, const StepNumbers& fitted) {
     // Unlimited places lie on a plateau, which small moves do not leave.
     for (std::size_t range = 0; range < point.size(); ++range) {
       GridPoint other = point;
@@ -78,7 +108,6 @@ class GridSearch {
 
   /// The last position in one direction whose error is near that of `point`.
   int edge(const GridPoint& point, std::size_t range, int direction, const StepNumbers& fitted) {
-    constexpr double kAsGood = 0.05;
     GridPoint edge = point;
     for (int distance = kGridSteps; distance > 0; distance /= 2) {
       GridPoint next = edge;
@@ -86,6 +115,34 @@ class GridSearch {
       edge = error(next, fitted) <= error(point, fitted) + kAsGood ? next : edge;
     }
     return edge[range];
+  }
+
+  /// Latencies show only the sum of the times on a path. So this shortens one time beyond its edge,
+  /// the most first, and lets another one make up for that.
+  std::optional<GridPoint> rival(const GridPoint& point,
+                                 std::size_t shorter,
+                                 std::size_t longer,
+                                 const StepNumbers& fitted) {
+    constexpr int kSmallMove = 3;
+    const int lowest = edge(point, shorter, -1, fitted);
+    const int near = std::max(point[shorter] - kSmallMove, 0);
+    for (const int position : {0, std::min(point[longer], near), near}) {
+      GridPoint other = point;
+      other[shorter] = position;
+      for (int distance = kGridSteps / 2; position < lowest && distance > 0;) {
+        const GridPoint before = other;
+        for (const int move : {distance, -distance}) {
+          GridPoint next = before;
+          next[longer] = std::clamp(before[longer] + move, point[longer], kGridSteps);
+          other = error(next, fitted) < error(other, fitted) - 1e-4 ? next : other;
+        }
+        distance /= other == before ? 2 : 1;
+      }
+      if (position < lowest && error(other, fitted) <= error(point, fitted) + kAsGood) {
+        return other;
+      }
+    }
+    return std::nullopt;
   }
 
  private:
@@ -111,8 +168,23 @@ class GridSearch {
 
   const std::vector<LoadStep>& steps_;
   const Predictor& predict_;
+  const std::vector<std::size_t>& times_;
   std::map<std::pair<GridPoint, std::size_t>, Prediction> known_;
 };
+
+/// Adds the rivals of the best point, and the ends of the values in all of them.
+void add_explanations(GridSearch& search, const StepNumbers& fitted, Fit& fit) {
+  fit.rivals = search.rivals(fit.best, fitted);
+  fit.lowest = fit.highest = fit.best;
+  for (const GridPoint& point : joined({fit.best}, fit.rivals)) {
+    for (std::size_t range = 0; range < point.size(); ++range) {
+      if (point == fit.best || point[range] != fit.best[range]) {
+        fit.lowest[range] = std::min(fit.lowest[range], search.edge(point, range, -1, fitted));
+        fit.highest[range] = std::max(fit.highest[range], search.edge(point, range, 1, fitted));
+      }
+    }
+  }
+}
 
 }  // namespace
 
@@ -155,9 +227,10 @@ double Prediction::relevant_error() const {
 Fit fit_ranges(const std::vector<LoadStep>& steps,
                double fitted_max,
                const GridPoint& start,
-               const Predictor& predict) {
+               const Predictor& predict,
+               const std::vector<std::size_t>& times) {
   constexpr double kSameLoad = 0.05;
-  GridSearch search(steps, predict);
+  GridSearch search(steps, predict, times);
   StepNumbers fitted;
   for (std::size_t number = 0; number < steps.size(); ++number) {
     if (steps[number].load <= fitted_max) {
@@ -166,12 +239,10 @@ Fit fit_ranges(const std::vector<LoadStep>& steps,
   }
   Fit fit{.best = search.best(start, fitted)};
   fit.error = search.error(fit.best, fitted);
-  for (std::size_t range = 0; range < start.size(); ++range) {
-    fit.lowest.push_back(search.edge(fit.best, range, -1, fitted));
-    fit.highest.push_back(search.edge(fit.best, range, 1, fitted));
-  }
+  add_explanations(search, fitted, fit);
   if (const double written = search.error({}, fitted); written < fit.error - 1e-4) {
     fit.best.clear();
+    fit.rivals.clear();
     fit.error = written;
   }
   for (std::size_t number = 0; number < steps.size(); ++number) {

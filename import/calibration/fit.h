@@ -51,7 +51,9 @@ using Predictor = std::function<Prediction(const GridPoint&, const LoadStep&)>;
 struct Fit {
   GridPoint best{};  ///< empty if the written values are better than all that it has found
 
-  GridPoint lowest{};  ///< for each range alone, the ends of the values that fit about as well
+  /// Other explanations that fit about as well. Each has moved time from one range to another.
+  std::vector<GridPoint> rivals{};
+  GridPoint lowest{};  ///< the ends of the values that fit about as well, in any explanation
   GridPoint highest{};
   double error = 0;  ///< at the fitted loads, as the search weights it
   std::vector<Prediction> predictions{};
@@ -59,9 +61,11 @@ struct Fit {
 
 /// Fits the steps up to the load `fitted_max`, from `start` on, and predicts the other steps. If
 /// there are no others, predicts each load from a fit without it. Requires: a step to fit.
+/// `times` are the numbers of the ranges that are durations, of which one may stand in for another.
 [[nodiscard]] Fit fit_ranges(const std::vector<LoadStep>& steps,
                              double fitted_max,
                              const GridPoint& start,
-                             const Predictor& predict);
+                             const Predictor& predict,
+                             const std::vector<std::size_t>& times = {});
 
 }  // namespace napkin::traced

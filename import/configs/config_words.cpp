@@ -106,10 +106,18 @@ std::vector<std::string> names_of_host(std::string_view host) {
     return host.empty() ? std::vector<std::string>() : std::vector{std::string(host)};
   }
   std::vector<std::string> names{std::string(host)};
+  host.remove_prefix(host.starts_with("tasks.") ? host.find('.') + 1 : 0);  // as in Docker Swarm
   const std::string_view first = take_until(host, ".");
+  const std::size_t dash = first.find_last_not_of("0123456789");
+  const bool is_pod = dash != first.npos && first[dash] == '-' && !host.empty();
+  const std::string_view last = host.substr(host.rfind('.') + 1);
+  const bool is_private = has_any_word(host, "svc local internal consul docker lan localhost");
+  if (first.empty() || (!is_private && (is_among(last, "com net org io edu gov ai co") ||
+                                        (host.contains('.') && !is_pod)))) {
+    return names;
+  }
   add_once(names, std::string(first));
-  if (const std::size_t dash = first.find_last_not_of("0123456789");
-      first[dash] == '-' && !host.empty()) {
+  if (is_pod) {
     add_once(names, std::string(first.substr(0, dash)));
   }
   return names;
@@ -129,8 +137,10 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
 
 bool names_secret(std::string_view name) {
   const std::string plain = plain_name(name);
-  return has_any_part(plain, "pass pwd secret token credential auth jaas private salt conninfo") ||
-         plain.ends_with("key");
+  const std::string last = lower_case(name.substr(name.find_last_of("_-.") + 1));
+  return !is_among(last, "host hostname port") &&
+         (has_any_part(plain, "pass pwd secret token credential auth jaas private salt conninfo") ||
+          plain.ends_with("key"));
 }
 
 bool has_any_part(std::string_view words, std::string_view parts) {
@@ -140,6 +150,11 @@ bool has_any_part(std::string_view words, std::string_view parts) {
     }
   }
   return false;
+}
+
+bool has_any_word(std::string_view name, std::string_view words) {
+  return std::ranges::any_of(split_at(lower_case(name), "_-. /"),
+                             [words](const std::string& word) { return is_among(word, words); });
 }
 
 void override_with(std::vector<ConfigSetting>& settings, const std::vector<ConfigSetting>& more) {

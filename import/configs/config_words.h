@@ -29,7 +29,8 @@ void for_each_line(std::string_view text,
 /// `db` for `db:5432` and for `postgres://ann:secret@db/shop`.
 [[nodiscard]] std::string host_in(std::string_view address);
 
-/// The names by which a manifest may know a host: `db-0.db.shop.svc` is a pod of `db`.
+/// The names by which a manifest may know a host: `db-0.db.shop.svc` is a pod of `db`. A
+/// host of the internet, such as `api.example.com`, has only its whole name.
 [[nodiscard]] std::vector<std::string> names_of_host(std::string_view host);
 
 /// The parts of a text that are not empty.
@@ -40,6 +41,9 @@ void for_each_line(std::string_view text,
 
 /// True if `words` contain one of `parts`, which are separated by spaces.
 [[nodiscard]] bool has_any_part(std::string_view words, std::string_view parts);
+
+/// True if one of `words` stands in `name` between signs such as `_` and `-`, in any letter case.
+[[nodiscard]] bool has_any_word(std::string_view name, std::string_view words);
 
 /// Adds the settings of `more`. Each takes the place of the earlier ones with its name and scope.
 void override_with(std::vector<ConfigSetting>& settings, const std::vector<ConfigSetting>& more);

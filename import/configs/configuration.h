@@ -48,12 +48,31 @@ struct ProxyRoute {
     std::int64_t count = 1;  ///< of a template for several servers
   };
 
+  /// A further route that each request of this one uses, or may use.
+  struct Detour {
+    enum class Sort : std::uint8_t {
+      kBefore,    ///< a request needs its approval
+      kMirror,    ///< it gets a copy, for which nothing waits
+      kFallback,  ///< it answers after a failure
+      kErrorPage  ///< it only writes the text of a failure
+    };
+
+    Sort sort = Sort::kBefore;
+    std::string label{};     ///< of that route
+    std::string evidence{};  ///< "mirror in nginx.conf:3"
+  };
+
   std::string name{};
   std::string origin{};
   bool is_default = false;    ///< it gets the requests that no other route takes
   bool lacks_checks = false;  ///< its product usually has health checks, but not here
   std::vector<Server> servers{};
   std::vector<ConfigSetting> settings{};  ///< a later one overrides an earlier one
+  std::string label{};                    ///< by which detours find it
+  bool is_inner = false;                  ///< only detours lead here
+  double weight = 1;                      ///< its share, if several routes divide the same requests
+  bool uses_one_backup = false;  ///< a further backup serves only when those before it are down
+  std::vector<Detour> detours{};
 };
 
 struct Configuration {

@@ -77,6 +77,16 @@ bool has_signs_of_patroni(const Container& container) {
 
 }  // namespace
 
+std::vector<EnvironmentVariable> variables_in_force(const std::vector<EnvironmentVariable>& all) {
+  std::map<std::string, std::size_t> places;
+  std::vector<EnvironmentVariable> kept;
+  for (const EnvironmentVariable& one : all) {
+    const auto [place, is_new] = places.try_emplace(one.name, kept.size());
+    (is_new ? kept.emplace_back() : kept[place->second]) = one;
+  }
+  return kept;
+}
+
 std::vector<std::string> names_in_command(const Container& container) {
   std::vector<std::string> names;
   for (const ConfigText& part : container.commands) {
@@ -96,6 +106,7 @@ void read_mounts(Container& container, bool with_folders, GivenFiles& given) {
   const auto add = [&](const fs::path& path, const std::string& target) {
     const bool is_wanted = may_be_config(path.string()) || may_be_config(target) ||
                            is_among(path.extension().string(), ".sh .js .sql") ||
+                           target.ends_with("/Caddyfile") ||
                            (target.starts_with("/etc/nginx/") && !path.has_extension());
     const bool is_content = target.starts_with("/usr/share/") || target.starts_with("/var/");
     if (!is_wanted || is_content || container.files.size() >= kFilesMax) {

@@ -14,7 +14,12 @@ struct EnvironmentVariable {
   std::string name{};
   ConfigText value{};
   bool is_secret = false;  ///< a Secret has it
+  bool is_chosen = false;  ///< a pod names it, so it is its own even if a shared map has the value
 };
+
+/// The last variable of each name.
+[[nodiscard]] std::vector<EnvironmentVariable> variables_in_force(
+    const std::vector<EnvironmentVariable>& all);
 
 /// A file or a folder that a container sees, and that has not been read yet.
 struct Mount {

@@ -26,6 +26,7 @@ constexpr std::string_view kServerFlags =
     "stick tfo check-send-proxy check-via-socks4 allow-0rtt ssl-reuse";
 
 struct HaproxyServer {
+  std::string name{};
   ProxyRoute::Server server{};
   std::vector<ConfigSetting> options{};
 };
@@ -38,6 +39,7 @@ struct HaproxySection {
   std::vector<ConfigSetting> settings{};
   std::vector<ConfigSetting> server_options{};  // from default-server
   std::vector<HaproxyServer> servers{};
+  std::vector<ConfigSetting> rules{};  // each acl and use_backend, whose names repeat
 };
 
 std::vector<ConfigSetting> server_options_of(const std::vector<std::string>& words,
@@ -71,7 +73,8 @@ void add_to_section(std::vector<std::string> words, const std::string& origin, H
     return;
   }
   if (is_among(words.front(), "server server-template") && words.size() > address) {
-    to.servers.push_back({{.host = host_in(words[address]),
+    to.servers.push_back({words[1],
+                          {.host = host_in(words[address]),
                            .count = address == 2 ? 1 : servers_of_template(words[2])},
                           server_options_of(words, address + 1, origin)});
     return;
@@ -88,7 +91,25 @@ void add_to_section(std::vector<std::string> words, const std::string& origin, H
   if (setting.name == "maxconn") {
     setting.name = (to.sort == "global" ? "global" : "frontend") + std::string(".maxconn");
   }
+  if (is_among(setting.name, "acl use_backend")) {
+    to.rules.push_back(setting);
+  }
   to.settings.push_back(std::move(setting));
+}
+
+/// The backend whose lack of servers is the condition of a use_backend; empty if there is none.
+std::string failed_backend(const ConfigSetting& use, const HaproxySection& front) {
+  const std::vector<std::string> words = words_in(use.value);
+  std::string condition = words.size() > 1 && words[1] == "if" ? words_from(words, 2) : "";
+  for (const ConfigSetting& acl : front.rules) {
+    if (acl.name == "acl" && acl.value.starts_with(condition + " ")) {
+      condition = acl.value;
+    }
+  }
+  std::string_view rest = condition;
+  take_until(rest, "nbsrv(");
+  const std::string backend(take_until(rest, ")"));
+  return has_any_word(rest, "eq lt le") && !condition.starts_with('!') ? backend : "";
 }
 
 class HaproxyFile {
@@ -117,17 +138,72 @@ class HaproxyFile {
         into.bound(global);
       }
     }
+    // A name such as %[req.hdr(host)] may lead to any backend.
+    const bool are_all_used = fronts.empty() || std::ranges::any_of(fronts, [](const auto& one) {
+                                return one.first.contains('%');
+                              });
     for (const auto& [number, section] : sections_) {
-      if (is_among(section.sort, "backend listen") && !section.servers.empty() &&
-          into.has_room_for_route(section.origin)) {
-        const auto front = fronts.find(section.name);
-        into.routes.push_back(
-            route_of(section, front == fronts.end() ? nullptr : front->second, global));
+      const auto front = fronts.find(section.name);
+      const bool is_used = section.sort == "listen" ||
+                           (section.sort == "backend" && (are_all_used || front != fronts.end()));
+      if (is_used && !section.servers.empty() && into.has_room_for_route(section.origin)) {
+        into.routes.push_back(route_of(
+            with_tracked_checks(section), front == fronts.end() ? nullptr : front->second, global));
       }
+    }
+    for (const auto& [number, section] : sections_) {
+      add_fallbacks(section, into.routes);
     }
   }
 
  private:
+  static void add_fallbacks(const HaproxySection& front, std::vector<ProxyRoute>& routes) {
+    for (const ConfigSetting& use : front.rules) {
+      const std::string failed = use.name == "use_backend" ? failed_backend(use, front) : "";
+      ProxyRoute* const main = find_in(routes, failed, &ProxyRoute::name);
+      ProxyRoute* const spare =
+          find_in(routes, use.value.substr(0, use.value.find(' ')), &ProxyRoute::name);
+      if (!failed.empty() && main != nullptr && spare != nullptr && main != spare) {
+        spare->is_inner = !spare->is_default;
+        main->detours.push_back(
+            {ProxyRoute::Detour::Sort::kFallback, spare->label, "nbsrv in " + use.origin});
+        // The scenario falls back at once, and HAProxy only after its checks have failed.
+        main->settings.push_back({.name = "the delay of nbsrv", .origin = use.origin});
+      }
+    }
+  }
+
+  /// A server with `track other/name` has the checks of that one.
+  [[nodiscard]] HaproxySection with_tracked_checks(HaproxySection backend) const {
+    for (HaproxyServer& server : backend.servers) {
+      const std::string track = Configuration{.settings = server.options}.value_of("track");
+      const std::size_t slash = track.find('/');
+      const std::string owner = slash == track.npos ? backend.name : track.substr(0, slash);
+      for (const auto& [number, other] : sections_) {
+        const HaproxyServer* const tracked =
+            track.empty() || other.name != owner
+                ? nullptr
+                : find_in(other.servers, track.substr(slash + 1), &HaproxyServer::name);
+        if (tracked == nullptr) {
+          continue;
+        }
+        std::vector<ConfigSetting> options;
+        inherit(&other, &HaproxySection::server_options, options);
+        override_with(options, tracked->options);
+        std::erase_if(options,
+                      [](auto& one) { return !is_among(one.name, "check inter fall rise"); });
+        override_with(server.options, options);
+        std::vector<ConfigSetting> settings;
+        inherit(&other, &HaproxySection::settings, settings);
+        std::erase_if(settings, [](const ConfigSetting& one) {
+          return one.name != "option httpchk" && one.name != "timeout check";
+        });
+        override_with(backend.settings, settings);
+      }
+    }
+    return backend;
+  }
+
   /// A section gets the last defaults before it, unless it names others with `from`.
   void begin_section(const std::vector<std::string>& words, const std::string& origin) {
     open_ = &sections_[sections_.size()];
@@ -156,8 +232,12 @@ class HaproxyFile {
   static ProxyRoute route_of(const HaproxySection& backend,
                              const HaproxySection* front,
                              const std::vector<ConfigSetting>& global) {
-    ProxyRoute route{.name = backend.name, .origin = backend.origin, .settings = global};
+    ProxyRoute route{
+        .name = backend.name, .origin = backend.origin, .settings = global, .label = backend.name};
     inherit(&backend, &HaproxySection::settings, route.settings);
+    const ConfigSetting* const all =
+        find_in(route.settings, "option allbackups", &ConfigSetting::name);
+    route.uses_one_backup = all == nullptr || all->value == "false";
     std::vector<ConfigSetting> of_front;
     inherit(front, &HaproxySection::settings, of_front);
     route.is_default = front == nullptr
@@ -196,7 +276,7 @@ class HaproxyFile {
       has_checks = has_checks || own.value_of("check") == "true";
       for (ConfigSetting& option : own.settings) {
         option.owner = std::to_string(route.servers.size());
-        if (!is_among(option.name, "weight backup check")) {
+        if (!is_among(option.name, "weight backup check track")) {
           route.settings.push_back(std::move(option));
         }
       }

@@ -58,7 +58,8 @@ const ImageProduct* product_of_scheme(std::string_view scheme) {
 
 bool is_load_tool(std::string_view image) {
   const std::string name = name_of_image(image);
-  return !name.empty() && is_among(name, "loadgenerator load-generator locust k6 jmeter");
+  return has_any_word(name, "locust k6 jmeter gatling artillery playwright cypress selenium e2e") ||
+         has_any_part(plain_name(name), "loadgen loadtest trafficgen");
 }
 
 bool is_console(std::string_view image) {
@@ -66,13 +67,51 @@ bool is_console(std::string_view image) {
   return is_among(name,
                   "adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander "
                   "redisinsight kafka-ui kafdrop akhq kafka-manager cp-enterprise-control-center "
-                  "barman pgbackrest pgbadger");
+                  "barman pgbackrest pgbadger flower portainer portainer-ce kibana watchtower "
+                  "certbot acme-companion dozzle opensearch-dashboards");
 }
 
 bool names_job(std::string_view name) {
-  return std::ranges::any_of(split_at(name, "-_."), [](const std::string& word) {
-    return is_among(word, "init setup bootstrap migrate migration migrations seed creator");
-  });
+  return has_any_word(name,
+                      "init setup bootstrap migrate migration migrations seed creator prestart");
+}
+
+bool names_worker(std::string_view name, std::string_view command) {
+  return has_any_word(name,
+                      "worker workers celery celeryd beat celerybeat sidekiq resque rq cron crond "
+                      "cronjob scheduler consumer consumers housekeeping job jobs horizon async "
+                      "background backup cleanup") ||
+         std::ranges::any_of(split_at(command, " \t\n\"',;[]/"), [](const std::string& word) {
+           return is_among(word,
+                           "worker celery sidekiq rqworker queue:work horizon cron crond dramatiq "
+                           "run_huey messenger:consume");
+         });
+}
+
+bool names_front_end(std::string_view name) {
+  return has_any_word(name, "frontend front ui client webapp storefront dashboard");
+}
+
+bool is_other_store(std::string_view image, std::string_view name) {
+  constexpr std::string_view kStores =
+      "db database postgres postgresql postgis timescaledb pgvector mysql mariadb mssql oracle "
+      "mongo mongodb redis elasticsearch opensearch solr clickhouse minio neo4j influxdb couchdb "
+      "couchbase cockroach meilisearch typesense qdrant zookeeper consul vault rabbitmq activemq "
+      "redpanda mosquitto localstack azurite";
+  const auto is_store = [kStores](std::string_view text) {
+    return has_any_word(text, kStores) && !has_any_word(text, "api app web ui service");
+  };
+  return is_store(name) || is_store(name_of_image(image));
+}
+
+bool is_other_proxy(std::string_view image) {
+  const std::string name = name_of_image(image);
+  return !name.empty() &&
+         is_among(name, "traefik caddy caddy-docker-proxy nginx-proxy kong varnish apisix");
+}
+
+bool is_mail_catcher(std::string_view image) {
+  return has_any_word(name_of_image(image), "mailhog mailpit maildev mailcatcher smtp4dev");
 }
 
 bool is_database_proxy(std::string_view image) {

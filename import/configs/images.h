@@ -26,6 +26,7 @@ struct ImageProduct {
 /// True for collectors, dashboards and exporters, which no request of a user waits for.
 [[nodiscard]] bool is_telemetry(std::string_view image);
 
+/// True for the tools of load tests and of tests in a browser.
 [[nodiscard]] bool is_load_tool(std::string_view image);
 
 /// True for the consoles with which people look into a store, and for the tools that back it up.
@@ -33,6 +34,20 @@ struct ImageProduct {
 
 /// True for a name such as `db-init`, whose program runs once and serves no requests.
 [[nodiscard]] bool names_job(std::string_view name);
+
+/// True for the name or the command of a worker or a periodic task, such as `celery beat`.
+[[nodiscard]] bool names_worker(std::string_view name, std::string_view command);
+
+/// True for a name such as `frontend` or `admin-ui`.
+[[nodiscard]] bool names_front_end(std::string_view name);
+
+/// True for a store or a broker that is none of napkin's products, such as Elasticsearch.
+[[nodiscard]] bool is_other_store(std::string_view image, std::string_view name);
+
+/// True for a proxy that is none of napkin's products, such as Traefik.
+[[nodiscard]] bool is_other_proxy(std::string_view image);
+
+[[nodiscard]] bool is_mail_catcher(std::string_view image);
 
 /// True for PgBouncer and the like.
 [[nodiscard]] bool is_database_proxy(std::string_view image);

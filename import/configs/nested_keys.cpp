@@ -1,4 +1,5 @@
 // Configuration in YAML or JSON: that of Envoy, Patroni, etcd and MongoDB.
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <string>
@@ -112,8 +113,15 @@ class EnvoyRoutes {
     std::vector<ConfigSetting> outer;
     add_nested_keys(text_, config, "", "route_config access_log tracing http_filters", outer);
     const Node http_filters = config.at("http_filters");
+    approval_ = {};
     for (const Node& one : http_filters.items()) {
       const std::string name = one.at("name").text();
+      if (name.ends_with("ext_authz") &&
+          one.at("typed_config").at("failure_mode_allow").text() != "true") {
+        for (const std::string_view key : {"cluster", "cluster_name"}) {
+          for_each_map_with(one, key, [&](const Node& map) { approval_ = map.at(key); });
+        }
+      }
       outer.push_back({name.substr(name.rfind('.') + 1), "true", text_.origin(one.mark().line)});
     }
     add_route(config, outer, true, "");
@@ -136,12 +144,15 @@ class EnvoyRoutes {
                  const std::vector<ConfigSetting>& inherited,
                  bool is_default,
                  const std::string& scope) {
-    std::vector<Node> names = {action.at("cluster")};
+    std::vector<std::pair<Node, double>> names = {{action.at("cluster"), 1}};
     const Node weighted = action.at("weighted_clusters").at("clusters");
+    double all = action.at("cluster") ? 1 : 0;
     for (const Node& one : weighted.items()) {
-      names.push_back(one.at("name"));
+      names.emplace_back(one.at("name"),
+                         parse_number<std::uint32_t>(one.at("weight").text()).value_or(1));
+      all += names.back().second;
     }
-    for (const Node& name : names) {
+    for (const auto& [name, weight] : names) {
       const auto cluster = clusters_.find(name.text());
       if (name && cluster == clusters_.end()) {
         into_.unread.push_back(text_.origin(name.mark().line) + ": the file lacks this cluster");
@@ -154,8 +165,32 @@ class EnvoyRoutes {
         });
         add_nested_keys(text_, scope.empty() ? Node() : action, scope, "", route.settings);
         add_cluster(cluster->second, route);
+        route.weight = weight / std::max(all, 1.0);
+        add_detour(approval_, ProxyRoute::Detour::Sort::kBefore, "ext_authz", route);
+        for_each_child(action.at("request_mirror_policies"), [&](const Node& one) {
+          add_detour(one.at("cluster"), ProxyRoute::Detour::Sort::kMirror, "the mirror", route);
+        });
         into_.routes.push_back(std::move(route));
       }
+    }
+  }
+
+  /// The cluster of a detour gets a route of its own.
+  void add_detour(const Node& name,
+                  ProxyRoute::Detour::Sort sort,
+                  const std::string& what,
+                  ProxyRoute& from) {
+    const auto cluster = clusters_.find(name.text());
+    if (!name || cluster == clusters_.end()) {
+      return;
+    }
+    const std::string origin = text_.origin(name.mark().line);
+    from.detours.push_back({sort, name.text(), what + " in " + origin});
+    if (find_in(into_.routes, name.text(), &ProxyRoute::label) == nullptr) {
+      ProxyRoute route{
+          .name = name.text(), .origin = origin, .label = name.text(), .is_inner = true};
+      add_cluster(cluster->second, route);
+      into_.routes.push_back(std::move(route));
     }
   }
 
@@ -180,6 +215,7 @@ class EnvoyRoutes {
   const ConfigText& text_;
   Configuration& into_;
   std::map<std::string, Node> clusters_;
+  Node approval_;  // the cluster that authorises the requests of the present filter
 };
 
 }  // namespace

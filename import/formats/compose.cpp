@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "import/configs/images.h"
 #include "import/formats/input_file.h"
 #include "import/formats/manifest_reader.h"
 #include "import/formats/yaml_documents.h"
@@ -183,26 +184,81 @@ void ManifestReader::read_settings(const Node& service,
       service,
       "mem_limit cpu_shares healthcheck restart stop_grace_period deploy.resources.limits.memory "
       "deploy.update_config");
-  deployed.is_public = deployed.is_public || !service.at("ports").items().empty();
   if (const Node build = service.at("build")) {
     deployed.build = build.text() + build.at("context").text() + build.at("dockerfile").text();
   }
   read_container(service, document, source_of(deployed).contents);
+  read_network(service, deployed);
+  read_ports(service, deployed);
+}
+
+/// Reads the names of a service, and those of the services that it waits for.
+void ManifestReader::read_network(const Node& service, Deployed& deployed) {
   deployed.aliases.push_back(service.at("container_name").text());
   deployed.aliases.push_back(service.at("hostname").text());
-  const Node dependencies = service.at("depends_on");
-  deployed.mentions = joined(std::move(deployed.mentions),
-                             joined(collected(dependencies.items(), &Node::text),
-                                    collected(dependencies.entries(), &NodeEntry::key)));
   const Node networks = service.at("networks");
   for (const NodeEntry& network : networks.entries()) {
     const Node aliases = network.value.at("aliases");
     deployed.aliases = joined(std::move(deployed.aliases), collected(aliases.items(), &Node::text));
     deployed.aliases.push_back(network.value.at("ipv4_address").text());
   }
-  const Node links = service.at("links");
-  for (const Node& link : links.items()) {
-    deployed.mentions.push_back(host_in(link.text()));
+  for (const std::string key : {"depends_on", "links"}) {
+    const Node others = service.at(key);
+    for (const Node& one : others.items()) {
+      deployed.mentions.push_back(
+          {host_in(one.text()), Mention::Sort::kDependency, key + " in " + origin_of(one.mark())});
+    }
+    for (const NodeEntry& one : others.entries()) {
+      const bool is_job = one.value.at("condition").text() == "service_completed_successfully";
+      deployed.mentions.push_back({one.key,
+                                   is_job ? Mention::Sort::kAwaitedJob : Mention::Sort::kDependency,
+                                   key + " in " + origin_of(one.mark)});
+    }
+  }
+}
+
+/// Traefik, and some other proxies, learn their routes from the labels of containers.
+void ManifestReader::read_ports(const Node& service, Deployed& deployed) {
+  const Node ports = service.at("ports");
+  for (const Node& one : ports.items()) {
+    const std::vector<std::string> parts =
+        split_at(with_variables(one.is_map() ? one.at("published") : one), ":");
+    const std::string port = parts.empty() ? "" : parts[parts.size() - std::min(parts.size(), 2UZ)];
+    const bool is_known = parse_number<std::uint16_t>(port).has_value();
+    deployed.entrances.push_back(
+        {.evidence = (is_known ? "port " + port : "a port") + " in " + origin_of(one.mark()),
+         .port = is_known ? port : ""});
+  }
+  const auto read_label = [&deployed](const std::string& text, const Mark& mark) {
+    if ((text.starts_with("traefik.") && text.contains(".rule")) || text.starts_with("caddy") ||
+        text.starts_with("VIRTUAL_HOST")) {
+      deployed.label = "the label in " + origin_of(mark);
+    }
+  };
+  for (const Node& labels :
+       {service.at("labels"), at_path(service, "deploy.labels"), service.at("environment")}) {
+    for (const Node& one : labels.items()) {
+      read_label(one.text(), one.mark());
+    }
+    for (const NodeEntry& one : labels.entries()) {
+      read_label(one.key, one.mark);
+    }
+  }
+}
+
+/// Without such a proxy in the manifests, it runs outside of them.
+void ManifestReader::add_labelled_routes() {
+  Deployed* const proxy =
+      find_in(deployed_, true, [](const Deployed& one) { return is_other_proxy(one.image); });
+  for (Deployed& one : deployed_) {
+    if (one.label.empty() || &one == proxy) {
+      continue;
+    }
+    if (proxy == nullptr) {
+      one.entrances.push_back({.evidence = one.label, .is_routed = true});
+    } else {
+      proxy->mentions.push_back({one.name, Mention::Sort::kRoute, one.label});
+    }
   }
 }
 

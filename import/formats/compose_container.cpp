@@ -27,7 +27,7 @@ std::vector<EnvironmentVariable> variables_in(const std::optional<ConfigText>& f
           variables.push_back({name, {words_from(words_in(line), 0), file->file, number, true}});
         }
       });
-  return variables;
+  return variables_in_force(variables);
 }
 
 }  // namespace
@@ -119,8 +119,14 @@ void ManifestReader::read_variables(const Node& service, Container& into) {
   for (const Node& variable : environment.items()) {
     const std::string whole = with_variables(variable);
     std::string_view value = whole;
-    into.variables.push_back({std::string(take_until(value, "=")), text_of(variable)});
-    into.variables.back().value.text = value;
+    const std::string name(take_until(value, "="));
+    if (whole.contains('=')) {
+      into.variables.push_back({name, text_of(variable)});
+      into.variables.back().value.text = value;
+    } else if (const auto* const outer =
+                   find_in(variables_beside(variable), name, &EnvironmentVariable::name)) {
+      into.variables.push_back(*outer);
+    }
   }
 }
 

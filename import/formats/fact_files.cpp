@@ -75,6 +75,23 @@ bool is_repository(const fs::path& folder) {
   return false;
 }
 
+/// The name of a format for deployments that napkin does not read; empty for any other file.
+std::string_view unread_format(const fs::path& file) {
+  const std::string name = lower_case(file.filename().string());
+  const std::string ending = ending_of(file);
+  return ending == ".tf" || name.ends_with(".tf.json")      ? "Terraform"
+         : ending == ".bicep"                               ? "Bicep"
+         : name.contains(".nomad")                          ? "Nomad"
+         : ending == ".jsonnet"                             ? "Jsonnet"
+         : name == "pulumi.yaml"                            ? "Pulumi"
+         : name == "cdk.json"                               ? "the AWS CDK"
+         : name.contains("cloudformation")                  ? "CloudFormation"
+         : is_among(name, "serverless.yml serverless.yaml") ? "the Serverless Framework"
+         : name == "fly.toml"                               ? "Fly.io"
+         : name == "procfile"                               ? "Heroku"
+                                                            : "";
+}
+
 /// The stack with the lowest rank is the one that a repository is about.
 auto rank_of_stack(const ConfigText& file, bool is_compose) {
   const std::string path = lower_case(file.file);
@@ -92,7 +109,17 @@ auto rank_of_stack(const ConfigText& file, bool is_compose) {
 FactFiles::FactFiles(const std::vector<std::string>& paths, bool has_traces) : given_(paths) {
   for (const std::string& path : paths) {
     std::error_code error;
-    if (!fs::is_directory(path, error)) {
+    const bool is_folder = fs::is_directory(path, error);
+    for (const fs::path& file : is_folder ? own_files_below(path) : std::vector<fs::path>{path}) {
+      if (const std::string format(unread_format(file)); !format.empty()) {
+        add_once(unread_formats_, format);
+        given_.note_unread(given_.shown(file), "napkin does not read the files of " + format);
+      }
+    }
+    if (!is_folder && !unread_format(path).empty()) {
+      continue;
+    }
+    if (!is_folder) {
       add_named_file(path);
     } else if (is_repository(path)) {
       add_repository(path, has_traces);
@@ -242,7 +269,12 @@ void FactFiles::add_one_stack(const std::vector<ConfigText>& compose,
 /// Overlays come after their base.
 std::string FactFiles::advice() const {
   if (kustomizations_.empty()) {
-    return "";
+    return unread_formats_.empty()
+               ? ""
+               : fmt::format(
+                     "napkin does not read the files of {}; pass Compose files or "
+                     "Kubernetes manifests, or begin with napkin init NAME",
+                     fmt::join(unread_formats_, ", "));
   }
   const std::string folder = kustomizations_.back().parent_path().string();
   return "pass the output of: kubectl kustomize " + shell_word(folder.empty() ? "." : folder);

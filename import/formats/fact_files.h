@@ -41,6 +41,7 @@ class FactFiles {
   std::vector<std::filesystem::path> kustomizations_;
   std::vector<LooseConfig> configs_;
   std::vector<ConfigText> other_stacks_;
+  std::vector<std::string> unread_formats_;
   std::size_t skipped_ = 0;
 };
 

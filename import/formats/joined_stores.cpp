@@ -40,11 +40,18 @@ bool is_store(const Deployed& one) {
          !one.is_sentinel;
 }
 
-bool names(const Deployed& one, const Deployed& other) {
-  const std::vector<std::string> all = joined(other.aliases, {other.name});
-  return &one != &other && std::ranges::any_of(one.mentions, [&all](const std::string& name) {
-    return !name.empty() && find_in(all, name) != nullptr;
+bool has_host(const Deployed& program, const std::string& host) {
+  return std::ranges::any_of(names_of_host(host), [&program](const std::string& name) {
+    return name == program.name || find_in(program.aliases, name) != nullptr;
   });
+}
+
+std::vector<std::string> hosts_of(const Deployed& program) {
+  std::vector<std::string> hosts{program.name};
+  for (const std::string& alias : program.aliases) {
+    add_once(hosts, alias);
+  }
+  return hosts;
 }
 
 bool is_on(const std::string& value) {
@@ -110,6 +117,7 @@ class StoreJoiner {
     }
     for (Deployed& source : all_) {
       std::vector<std::string> members{source.name};
+      std::vector<std::string> hosts = hosts_of(source);
       for (Deployed& copy : all_) {
         if (!is_copy_of(copy, source)) {
           continue;
@@ -119,11 +127,17 @@ class StoreJoiner {
                fmt::format("{} is a replica of {}, so they are one store", copy.name, source.name));
         }
         members.push_back(copy.name);
+        hosts = joined(std::move(hosts), hosts_of(copy));
         source.has_copies = true;
         absorb(source, copy);
       }
       if (members.size() > 1 && cluster_of(source)) {
         note(source, fmt::format("{} are the members of one store", fmt::join(members, ", ")));
+      }
+      for (const std::string& host : hosts) {
+        if (members.size() > 1 && std::ranges::count(hosts, host) == 1) {
+          source.member_names.push_back(host);
+        }
       }
       rename(source, members);
     }
@@ -339,13 +353,12 @@ void add_unknown_backends(std::vector<Deployed>& all, std::vector<std::string>& 
     };
     if (one.product == "nginx" && one.configuration.routes.empty() &&
         std::ranges::any_of(all, forwards_to_it)) {
-      one.product.clear();  // it serves files
+      one.product.clear();
+      one.serves_only_files = true;
       one.lacks_files = false;
     }
   }
   std::vector<Deployed> added;
-  const std::vector<std::string> stores = collected(
-      all, [](const Deployed& one) { return one.has_only_files && is_store(one) ? one.name : ""; });
   for (Deployed& proxy : all) {
     for (ProxyRoute& route : proxy.configuration.routes) {
       const auto is_behind = [&route](const Deployed& one) { return leads_to(route, one); };
@@ -360,14 +373,10 @@ void add_unknown_backends(std::vector<Deployed>& all, std::vector<std::string>& 
         servers += static_cast<double>(server.count);
         server.host = name;
       }
-      proxy.mentions.push_back(name);
       if (find_in(added, name, &Deployed::name) == nullptr) {
         const Citation place{route.origin, proxy.named_at.place};
-        added.push_back({.name = name,
-                         .named_at = place,
-                         .mentions = stores,
-                         .replicas = servers,
-                         .replicas_at = place});
+        added.push_back(
+            {.name = name, .named_at = place, .replicas = servers, .replicas_at = place});
         notes.push_back(fmt::format("{}: no manifest has the servers of {}, so {} stands for them.",
                                     route.origin,
                                     route.name,
@@ -379,11 +388,24 @@ void add_unknown_backends(std::vector<Deployed>& all, std::vector<std::string>& 
 }
 
 bool leads_to(const ProxyRoute& route, const Deployed& program) {
-  const std::vector<std::string> all = joined(program.aliases, {program.name});
-  return std::ranges::any_of(route.servers, [&all](const ProxyRoute::Server& server) {
-    const std::vector<std::string> own = names_of_host(server.host);
-    return std::ranges::find_first_of(own, all) != own.end();
+  return std::ranges::any_of(route.servers, [&program](const ProxyRoute::Server& server) {
+    return has_host(program, server.host);
   });
+}
+
+bool names(const Deployed& one, const Deployed& other) {
+  return &one != &other && std::ranges::any_of(one.mentions, [&other](const Mention& mention) {
+    return has_host(other, mention.host);
+  });
+}
+
+const ProxyRoute* main_route(const Deployed& proxy, const Deployed& callee) {
+  const auto rank = [](const ProxyRoute& one) { return std::pair(!one.is_inner, one.is_default); };
+  const ProxyRoute* best = nullptr;
+  for (const ProxyRoute& one : proxy.configuration.routes) {
+    best = leads_to(one, callee) && (best == nullptr || rank(one) > rank(*best)) ? &one : best;
+  }
+  return best;
 }
 
 }  // namespace napkin::traced

@@ -29,14 +29,10 @@ bool are_twins(const Deployed& proxy, const Deployed& one, const Deployed& other
       return route.servers.size() > 1 && leads_to(route, one) && leads_to(route, other);
     });
   }
-  const auto is_behind = [&proxy](const Deployed& program) {
-    const std::vector<std::string> names = joined(program.aliases, {program.name});
-    return std::ranges::find_first_of(proxy.mentions, names) != proxy.mentions.end();
-  };
   return !(one.image + one.build).empty() && one.image == other.image && one.build == other.build &&
          one.cores == other.cores &&
-         (stem_of(one.name) == stem_of(other.name) || one.words == other.words) && is_behind(one) &&
-         is_behind(other);
+         (stem_of(one.name) == stem_of(other.name) || one.words == other.words) &&
+         names(proxy, one) && names(proxy, other);
 }
 
 std::string candidate_text(const Deployed& one) {
@@ -59,8 +55,7 @@ void absorb(Deployed& kept, Deployed& other) {
   kept.aliases = joined(joined(std::move(kept.aliases), other.aliases),
                         {kept.name, std::exchange(other.name, "")});
   kept.mentions = joined(std::move(kept.mentions), other.mentions);
-  kept.addresses = joined(std::move(kept.addresses), other.addresses);
-  kept.is_public = kept.is_public || other.is_public;
+  kept.entrances = joined(std::move(kept.entrances), other.entrances);
   kept.lacks_files = kept.lacks_files && (other.lacks_files || other.replicas == 0);
   kept.configuration.settings =
       joined(std::move(kept.configuration.settings), other.configuration.settings);

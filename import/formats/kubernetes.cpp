@@ -6,6 +6,7 @@
 #include "import/formats/manifest_reader.h"
 #include "import/formats/yaml_documents.h"
 #include "sim/base/parse_number.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::traced {
@@ -47,19 +48,61 @@ Node ManifestReader::cpu_limit_of(const Node& pod, const std::vector<Node>& cand
   return first ? first : at_path(pod, "spec.resources.limits.cpu");
 }
 
-/// Users reach the Services that an Ingress or a route names.
-void ManifestReader::read_route(const Node& part) {
-  std::vector<std::string> names{at_path(part, "service.name").text(),
-                                 part.at("serviceName").text()};
-  for (const Node& backend : part.at("backendRefs").items()) {
-    names.push_back(backend.at("name").text());
-  }
-  std::erase(names, "");
+/// `service` is the name of a Service in an Ingress or a route.
+void ManifestReader::add_entrance(const Node& object,
+                                  const Node& service,
+                                  const Entrance& entrance) {
   for (Deployed& deployed : deployed_) {
-    deployed.is_public =
-        deployed.is_public || std::ranges::find_first_of(names, deployed.aliases) != names.end();
+    if (service && is_in_space(object, deployed) &&
+        (service.text() == deployed.name || find_in(deployed.aliases, service.text()) != nullptr)) {
+      deployed.entrances.push_back(entrance);
+    }
   }
-  for_each_child(part, [this](const Node& child) { read_route(child); });
+}
+
+/// A canary of ingress-nginx takes its percentage from the Ingress with the same path.
+void ManifestReader::read_ingress(const Node& ingress, const Node& part) {
+  const Node service =
+      part.at("serviceName") ? part.at("serviceName") : at_path(part, "service.name");
+  if (service) {
+    const Node canary =
+        at_path(ingress, "metadata.annotations").at("nginx.ingress.kubernetes.io/canary-weight");
+    const double percent =
+        std::min(parse_number<std::uint8_t>(canary.text()).value_or(50) + 0.0, 99.9);
+    add_entrance(ingress,
+                 service,
+                 {.evidence = "the Ingress in " + origin_of(service.mark()),
+                  .is_routed = true,
+                  .weight = percent / (100 - percent)});
+  }
+  for_each_child(part, [&](const Node& child) { read_ingress(ingress, child); });
+}
+
+void ManifestReader::read_route(const Node& route) {
+  const Node rules = at_path(route, "spec.rules");
+  const auto weight_of = [](const Node& backend) -> double {
+    return parse_number<std::uint32_t>(backend.at("weight").text()).value_or(1);
+  };
+  for (const Node& rule : rules.items()) {
+    const Node backends = rule.at("backendRefs");
+    const double all =
+        std::ranges::fold_left(collected(backends.items(), weight_of), 0.0, std::plus());
+    const std::string timeout = at_path(rule, "timeouts.request").text();
+    const Parsed<Quantity> limit = parse_quantity(timeout, QuantityKind::kDuration);
+    for (const Node& backend : backends.items()) {
+      add_entrance(route,
+                   backend.at("name"),
+                   {.evidence = "the HTTPRoute in " + origin_of(backend.mark()),
+                    .is_routed = true,
+                    .weight = weight_of(backend) / std::max(all, 1.0),
+                    .timeout = limit && limit->value > 0 ? format_quantity(*limit) : ""});
+    }
+    ignore(rule, "timeouts.backendRequest retry sessionPersistence");
+    const Node filters = rule.at("filters");
+    if (std::ranges::any_of(filters.items(), [](auto& one) { return !!one.at("requestMirror"); })) {
+      ignored_.insert("the requestMirror of an HTTPRoute");
+    }
+  }
 }
 
 /// A Service gives a further name to the workloads that it selects.
@@ -74,7 +117,10 @@ void ManifestReader::read_front(const Node& service) {
     if (!selector.entries().empty() && is_in_space(service, deployed) &&
         std::ranges::all_of(selector.entries(), has)) {
       deployed.aliases.push_back(at_path(service, "metadata.name").text());
-      deployed.is_public = deployed.is_public || type == "LoadBalancer" || type == "NodePort";
+      if (type == "LoadBalancer" || type == "NodePort") {
+        deployed.entrances.push_back(
+            {.evidence = fmt::format("the {} in {}", type, origin_of(service.mark()))});
+      }
     }
   }
 }

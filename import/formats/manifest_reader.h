@@ -96,13 +96,6 @@ class ManifestReader {
   [[nodiscard]] ConfigText text_of(const Node& value) const;
   /// A list of words keeps the line of each.
   [[nodiscard]] ConfigText command_of(const std::vector<Node>& parts) const;
-  /// Finds the names of other programs in its variables and its command.
-  static void read_mentions(const Container& container, Deployed& deployed);
-  static void read_variable(const EnvironmentVariable& variable, Deployed& deployed);
-  /// With `shown`, notes have that text in the place of the hosts.
-  static void read_addresses(std::string_view text,
-                             Deployed& deployed,
-                             const std::string& shown = "");
   void note_other_kinds();
   void note(const Node& place, const std::string& text);
   /// `paths` bear on the capacity, and are separated by spaces.
@@ -125,6 +118,9 @@ class ManifestReader {
                      const Node& document,
                      const std::string& origin,
                      Deployed& deployed);
+  void read_network(const Node& service, Deployed& deployed);
+  void read_ports(const Node& service, Deployed& deployed);
+  void add_labelled_routes();
   void read_cores(const Node& service, const std::string& origin, Deployed& deployed);
   Node either(const Node& first, const Node& second, Unit unit);
   void note_override(const Node& value, const Citation& earlier, const Deployed& deployed);
@@ -148,7 +144,9 @@ class ManifestReader {
   void read_workload(const Node& workload, const std::string& kind);
   [[nodiscard]] Node cpu_limit_of(const Node& pod, const std::vector<Node>& candidates);
   void read_front(const Node& service);
-  void read_route(const Node& part);
+  void add_entrance(const Node& object, const Node& service, const Entrance& entrance);
+  void read_ingress(const Node& ingress, const Node& part);
+  void read_route(const Node& route);
   [[nodiscard]] std::vector<Deployed*> targets_of(const Node& autoscaler);
   void read_strategy(const Node& strategy, Deployed& deployed);
   void read_autoscaler(const Node& document, Deployed* target);

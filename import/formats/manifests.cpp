@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -35,31 +34,6 @@ constexpr std::string_view kUnderstoodKinds =
     "Role RoleBinding ClusterRole ClusterRoleBinding PersistentVolume PersistentVolumeClaim "
     "StorageClass CustomResourceDefinition Certificate Issuer ClusterIssuer ServiceMonitor "
     "PodMonitor PrometheusRule Endpoints IngressClass Gateway Kustomization NetworkPolicy";
-
-/// Removes the user, the password and the query from each address. A password may have any sign in
-/// it.
-std::string without_logins(std::string_view text) {
-  constexpr std::size_t kAddressBytesMax = 4096;
-  std::string result;
-  while (text.find("://") != text.npos) {
-    result.append(take_until(text, "://")).append("://");
-    const std::string_view word =
-        text.substr(0, std::min(text.find_first_of(" \t\r\n"), kAddressBytesMax));
-    const std::size_t query = word.find('?', word.find('/'));
-    const std::string_view address = word.substr(0, query == word.npos ? word.find("://") : query);
-    text.remove_prefix(query == word.npos ? address.rfind('@') + 1 : word.size());
-    if (query != word.npos) {
-      result.append(address.substr(address.rfind('@') + 1));
-    }
-  }
-  return result.append(text);
-}
-
-bool is_host_name(std::string_view text) {
-  return !text.empty() &&
-         std::ranges::any_of(text, [](char one) { return is_letter(one) || one == '.'; }) &&
-         std::ranges::all_of(text, [](char one) { return is_name_letter(one) || one == '.'; });
-}
 
 }  // namespace
 
@@ -101,16 +75,17 @@ std::vector<Deployed> ManifestReader::finish(const std::vector<LooseConfig>& con
       source.others =
           collected(source.further, [&](const Node& one) { return contents_of(one, deployed); });
     }
-    read_mentions(source.contents, deployed);
   }
   read_configurations(configs);
+  add_labelled_routes();
   for (const Node& service : others_["Service"]) {
     read_front(service);
   }
-  for (const char* const kind : {"Ingress", "HTTPRoute"}) {
-    for (const Node& route : others_[kind]) {
-      read_route(route.at("spec"));
-    }
+  for (const Node& ingress : others_["Ingress"]) {
+    read_ingress(ingress, ingress.at("spec"));
+  }
+  for (const Node& route : others_["HTTPRoute"]) {
+    read_route(route);
   }
   for (const Node& autoscaler : others_["HorizontalPodAutoscaler"]) {
     for (Deployed* const target : targets_of(autoscaler)) {
@@ -190,31 +165,16 @@ ConfigText ManifestReader::command_of(const std::vector<Node>& parts) const {
   return command;
 }
 
-void ManifestReader::read_mentions(const Container& container, Deployed& deployed) {
-  for (const ConfigText& part : container.commands) {
-    deployed.words += " " + lower_case(part.text);
-    read_addresses(part.text, deployed);
-  }
-  for (const EnvironmentVariable& variable : container.variables) {
-    read_variable(variable, deployed);
-  }
-  // The file of an application has its addresses in any syntax. That of a proxy has routes.
-  for (const ConfigText& file : container.files) {
-    if (syntax_of(file) == nullptr) {
-      read_addresses(file.text, deployed);
-    }
-  }
-}
-
 std::optional<double> ManifestReader::number(const Node& node, Unit unit) {
-  std::string text = node.text();
   if (!node || node.is_null()) {
     return std::nullopt;
   }
-  if (const std::size_t dash = text.find('-');
-      text.starts_with("${") && text.ends_with('}') && dash != text.npos) {
-    note(node, text + " is read as its default; docker compose config prints the real value");
-    text = text.substr(dash + 1, text.size() - dash - 2);
+  const std::string text = with_variables(node);
+  if (text != node.text() && !text.contains('$')) {
+    note(node,
+         fmt::format("{} is read as {}; docker compose config prints the value in your shell",
+                     node.text(),
+                     text));
   }
   if (text.find('$') != text.npos) {
     notes_.push_back(fmt::format("{}: {} is a variable; use the output of docker compose config.",
@@ -255,54 +215,6 @@ Deployed& ManifestReader::named(const Citation& name, const Identity& identity) 
 
 ManifestReader::Source& ManifestReader::source_of(const Deployed& deployed) {
   return sources_[static_cast<std::size_t>(&deployed - deployed_.data())];
-}
-
-void ManifestReader::read_variable(const EnvironmentVariable& variable, Deployed& deployed) {
-  const auto& [name, value] = std::tie(variable.name, variable.value.text);
-  deployed.words += lower_case(fmt::format(" {}={}", name, value));
-  if (name == "OTEL_SERVICE_NAME") {
-    deployed.aliases.push_back(value);
-    return;
-  }
-  const std::string shown = variable.is_secret || names_secret(name) ? "the host in " + name : "";
-  read_addresses(value, deployed, shown);
-  const bool names_hosts = has_any_part(name, "HOST ADDR SERVER BROKER SENTINEL NODES");
-  if (value.find("://") != value.npos || (!names_hosts && value.find(':') == value.npos)) {
-    return;
-  }
-  const bool is_address =
-      is_among(name.substr(name.rfind('_') + 1),
-               "HOST HOSTS ADDR ADDRESS SERVER SERVERS BROKER BROKERS SENTINELS NODES PGHOST") &&
-      !has_any_part(name, "ALLOWED VIRTUAL LETSENCRYPT BIND LISTEN");
-  for (const std::string& word : split_at(value, " ,'\"")) {
-    const std::string host = host_in(word);
-    deployed.mentions = joined(std::move(deployed.mentions), names_of_host(host));
-    const bool has_port = !host.empty() && is_letter(host.front()) &&
-                          word.starts_with(host + ":") &&
-                          parse_number<std::uint16_t>(word.substr(host.size() + 1)) >= 80;
-    if ((is_address || (has_port && shown.empty())) && is_host_name(host)) {
-      deployed.addresses.push_back({"", host, shown.empty() ? host : shown});
-    }
-  }
-}
-
-void ManifestReader::read_addresses(std::string_view text,
-                                    Deployed& deployed,
-                                    const std::string& shown) {
-  for (std::string_view word : split_at(without_logins(text), " \t\r\n,;=\"'(){}")) {
-    std::string_view scheme = word.find("://") == word.npos ? "" : take_until(word, "://");
-    scheme.remove_prefix(scheme.rfind(':') + 1);  // after jdbc:
-    word = word.substr(0, word.find('/'));
-    word.remove_prefix(word.rfind('@') + 1);
-    const std::string host(take_until(word, ":"));
-    if (!host.empty() && (!scheme.empty() || (!word.empty() && is_digit(word.front())))) {
-      deployed.mentions = joined(std::move(deployed.mentions), names_of_host(host));
-    }
-    if (is_host_name(host) && !scheme.empty()) {
-      deployed.addresses.push_back(
-          {lower_case(take_until(scheme, "+")), host, shown.empty() ? host : shown});
-    }
-  }
 }
 
 bool is_sidecar(std::string_view container) {

@@ -10,6 +10,7 @@
 
 #include "import/configs/configuration.h"
 #include "import/configs/given_files.h"
+#include "import/formats/mentions.h"
 #include "sim/yaml/node.h"
 
 namespace napkin::traced {
@@ -39,19 +40,21 @@ struct Autoscaler {
   std::string scale_down{};
 };
 
-/// A server in the settings of a program: `amqp://broker:5672`.
-struct NamedAddress {
-  std::string scheme{};
-  std::string host{};   ///< the whole name
-  std::string shown{};  ///< in notes; not the host, if that is a part of a secret
+/// A way by which users reach a program.
+struct Entrance {
+  std::string evidence{};  ///< "the Ingress in k8s.yaml:40"
+  bool is_routed = false;  ///< a proxy outside the manifests leads there; false: a published port
+  std::string port{};      ///< the published one; may be empty
+  double weight = 1;       ///< its share of the requests of a route
+  std::string timeout{};   ///< of the route; may be empty
 };
 
 /// A service of Compose, or a Deployment or StatefulSet.
 struct Deployed {
   std::string name{};
   Citation named_at{};
-  std::vector<std::string> aliases{};   ///< further names, such as that in its traces
-  std::vector<std::string> mentions{};  ///< dependencies, and the words in its environment
+  std::vector<std::string> aliases{};  ///< further names, such as that in its traces
+  std::vector<Mention> mentions{};
   std::string image{};
   std::optional<double> replicas{};
   Citation replicas_at{};
@@ -60,14 +63,19 @@ struct Deployed {
   std::string space{};                              ///< its namespace; may be empty
   std::string container{};                          ///< the one that is no sidecar
   std::map<std::string, double> requested_cores{};  ///< by container
-  std::string words{};       ///< its command and its environment, in lower case
-  bool is_public = false;    ///< it publishes a port
+  std::string words{};    ///< its command and its environment, in lower case
+  std::string command{};  ///< in lower case
+  std::vector<Entrance> entrances{};
+  std::string label{};  ///< the place of a label that makes a proxy route to it; may be empty
+  bool serves_only_files = false;
+  std::optional<Citation> threads{};  ///< the place has the requests that a replica serves at once
+  /// The names that lead to only one of its servers, and so do not follow a failover.
+  std::vector<std::string> member_names{};
   bool is_optional = false;  ///< only a profile of Compose starts it
   bool has_copies = false;   ///< other programs of the manifests are its replicas
   bool has_sentinel = false;
   std::optional<Probe> probe{};
   std::optional<Autoscaler> autoscaler{};
-  std::vector<NamedAddress> addresses{};
   std::string build{};                 ///< the folder of its image
   std::string identity{};              ///< its kind and its namespace or project, in words
   std::optional<Citation> pre_stop{};  ///< the place has the seconds of its sleep
@@ -123,6 +131,12 @@ void join_fronts(std::vector<Deployed>& all, std::vector<std::string>& notes);
 void add_unknown_backends(std::vector<Deployed>& all, std::vector<std::string>& notes);
 
 [[nodiscard]] bool leads_to(const ProxyRoute& route, const Deployed& program);
+
+/// True if `one` has any evidence of `other`.
+[[nodiscard]] bool names(const Deployed& one, const Deployed& other);
+
+/// The route whose settings count for the requests of a proxy to a program; null without a route.
+[[nodiscard]] const ProxyRoute* main_route(const Deployed& proxy, const Deployed& callee);
 
 /// The name without the suffix of a version: `web` for `web-canary` and `web-v2`.
 [[nodiscard]] std::string without_version(std::string_view name);

@@ -118,7 +118,7 @@ Container ManifestReader::contents_of(const Node& container, const Deployed& dep
                         .at(reference.at("key").text())
                   : variable.at("value");
     contents.variables.push_back(
-        {name, text_of(value ? value : variable), static_cast<bool>(secret)});
+        {name, text_of(value ? value : variable), static_cast<bool>(secret), true});
   }
   contents.commands = {command_of({container.at("command"), container.at("args")})};
   read_volumes(container, deployed, contents);

@@ -11,6 +11,7 @@
 #include "import/configs/syntaxes.h"
 #include "import/formats/input_file.h"
 #include "import/formats/manifest_reader.h"
+#include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::traced {
@@ -28,6 +29,49 @@ bool reads_syntax(const Deployed& one, const ConfigSyntax& syntax) {
 
 bool is_of_sentinel(const ConfigText& file) {
   return file.text.find("sentinel monitor") != std::string::npos;
+}
+
+/// Reads the words of a container, and the other programs that they name.
+void read_words(const Container& container, Deployed& deployed) {
+  for (const ConfigText& part : container.commands) {
+    deployed.command += " " + lower_case(part.text);
+  }
+  deployed.words += deployed.command;
+  for (const EnvironmentVariable& one : variables_in_force(container.variables)) {
+    deployed.words += lower_case(fmt::format(" {}={}", one.name, one.value.text));
+    if (one.name == "OTEL_SERVICE_NAME") {
+      deployed.aliases.push_back(one.value.text);
+    }
+  }
+  deployed.mentions = joined(mentions_in(container, !deployed.product.empty()), deployed.mentions);
+}
+
+/// Gunicorn's usual workers serve one request for each thread. The summary names the other options
+/// of an application that look like limits.
+void read_options(const Container& container, Deployed& deployed) {
+  Configuration options;
+  for (ConfigText part : container.commands) {
+    part.text = with_values_of(part.text, container.variables);
+    read_arguments(part, [](std::string_view word) { return is_among(word, "-w -k"); }, options);
+  }
+  for (ConfigSetting& one : options.settings) {
+    one.name = one.name == "-w" ? "workers" : one.name == "-k" ? "worker-class" : one.name;
+    one.has_meaning = false;
+  }
+  const std::string sort = options.value_of("worker-class");
+  const auto workers = parse_number<std::uint8_t>(options.value_of("workers"));
+  const auto threads = parse_number<std::uint8_t>(
+      options.value_of("threads").empty() ? "1" : options.value_of("threads"));
+  if (std::ranges::count(names_in_command(container), "gunicorn") > 0 && workers > 0 &&
+      threads > 0 && (sort.empty() || is_among(sort, "sync gthread"))) {
+    deployed.threads = {find_in(options.settings, "workers", &ConfigSetting::name)->origin,
+                        Node::scalar(std::to_string(*workers * *threads), {})};
+    std::erase_if(options.settings, [](const ConfigSetting& one) {
+      return is_among(one.name, "workers threads worker-class");
+    });
+  }
+  deployed.configuration.settings =
+      joined(std::move(deployed.configuration.settings), options.settings);
 }
 
 }  // namespace
@@ -108,7 +152,7 @@ Deployed& ManifestReader::program_for(const ConfigText& file,
   Deployed& added = named({file.file, place}, {"configuration", ""});
   added.product = product;
   added.product_origin = "by the syntax of " + file.file;
-  added.is_public = true;
+  added.entrances = {{.evidence = "it has a configuration, " + file.file}};
   added.is_sentinel = is_of_sentinel(file);
   added.has_only_files = true;
   return added;
@@ -137,25 +181,23 @@ void ManifestReader::draw_conclusions(Deployed& deployed) {
   Configuration& found = deployed.configuration;
   const Container& own = source_of(deployed).contents;
   if (deployed.product == "nginx" && found.routes.empty() && !own.dockerfile.empty()) {
-    deployed.product.clear();  // an application that is built on nginx to serve its files
+    deployed.product.clear();
+    deployed.serves_only_files = found.unread.empty();
+  } else if (deployed.product.empty()) {
+    read_options(own, deployed);
   }
   for (ConfigSetting& one : found.settings) {
     one.owner = deployed.name;
     if (is_among(plain_name(one.name), kSettingsWithPeers)) {
       deployed.words += lower_case(fmt::format(" {}={}", one.name, one.value));
       for (const std::string& word : split_at(one.value, " ,'\"")) {
-        deployed.mentions = joined(std::move(deployed.mentions), names_of_host(host_in(word)));
+        deployed.mentions.push_back({.host = host_in(word), .evidence = one.origin});
       }
     }
   }
   for (const ConfigText& script : own.files) {
     if (!deployed.product.empty() && !may_be_config(script.target)) {
       deployed.words += " " + lower_case(with_values_of(script.text, own.variables));
-    }
-  }
-  for (const ProxyRoute& route : found.routes) {
-    for (const ProxyRoute::Server& server : route.servers) {
-      deployed.mentions = joined(std::move(deployed.mentions), names_of_host(server.host));
     }
   }
   if (deployed.has_only_files && found.settings.empty() && found.routes.empty() &&
@@ -175,6 +217,7 @@ void ManifestReader::draw_conclusions(Deployed& deployed) {
 void ManifestReader::read_configurations(const std::vector<LooseConfig>& configs) {
   for (Deployed& deployed : deployed_) {
     recognise(deployed);
+    read_words(source_of(deployed).contents, deployed);
     configure(deployed);
   }
   const std::vector<std::size_t> files =

@@ -364,9 +364,10 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
   const auto why_aside = [](const Deployed& one) -> std::string_view {
     return one.is_optional                                           ? "only a profile starts it"
            : is_telemetry(one.image) || one.name == "otel-collector" ? "no user waits for telemetry"
-           : is_load_tool(one.image) || is_load_tool(one.name)       ? "it only generates load"
+           : is_mail_catcher(one.image)                        ? "it only shows mail to developers"
+           : is_load_tool(one.image) || is_load_tool(one.name) ? "it only tests the system"
            : is_console(one.image) || is_console(one.name) || one.is_tool ||
-                   (names_job(one.name) && !one.is_public)
+                   (names_job(one.name) && one.entrances.empty())
                ? "only operators use it"
                : "";
   };

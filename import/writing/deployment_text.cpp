@@ -42,10 +42,13 @@ std::string like_line(std::string_view product, const std::string& origin) {
   return find_product(product) == nullptr ? "" : key_line("like", std::string(product), origin);
 }
 
-std::string balancer_text(const Deployed& deployed, const std::vector<std::string>& operations) {
+std::string balancer_text(const Deployed& deployed,
+                          const std::string& component,
+                          const std::vector<std::string>& operations) {
   const Probe& probe = *deployed.probe;
   return fmt::format("    kind: balancer\n    to: [{}]\n", fmt::join(operations, ", ")) +
          key_line("cost", "0s", "stands for the Service of Kubernetes") +
+         key_line("belongs_to", component, "no process of its own") +
          key_line("check",
                   fmt::format("{{every: {}s, timeout: {}s, failures: {:.0f}}}",
                               probe.every,

@@ -23,8 +23,9 @@ namespace napkin::traced {
 /// The line `like: PRODUCT` of a component; empty if napkin does not know the product.
 [[nodiscard]] std::string like_line(std::string_view product, const std::string& origin);
 
-/// The keys of a balancer that applies the readiness probe to these operations.
+/// The keys of a balancer that applies the readiness probe to the operations of `component`.
 [[nodiscard]] std::string balancer_text(const Deployed& deployed,
+                                        const std::string& component,
                                         const std::vector<std::string>& operations);
 
 /// The keys for the start, the end and the replacement of a pod, each with its value and its

@@ -339,7 +339,7 @@ class ScenarioWriter {
       }
       text += fmt::format("  {}:\n{}    timeout: {}\n",
                           written_.balancer_names.at(index),
-                          balancer_text(*known.deployed, operations),
+                          balancer_text(*known.deployed, name, operations),
                           time_text(written_.longest_timeout()));
       places_["components." + written_.balancer_names.at(index)] = known.deployed->probe->place;
     }

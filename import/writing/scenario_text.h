@@ -30,6 +30,7 @@ struct WrittenScenario {
   std::vector<std::string> guesses{};  ///< of a skeleton, the most important one first
   std::string fault{};  ///< a component with several servers, for a first experiment; may be empty
   bool has_ranges = false;
+  std::vector<std::string> calls{};  ///< of a skeleton: who calls whom, and why
 };
 
 /// The scenario of a model, with the origin of each value in a comment.

@@ -93,6 +93,14 @@ std::string SettingsWriter::server_lines(const std::string& subject,
     }
   }
   const auto backups = std::ranges::count(route.servers, true, &ProxyRoute::Server::is_backup);
+  if (route.uses_one_backup && backups > 1) {
+    // Backups share their load by weight, so each one outweighs the next by far.
+    constexpr std::int64_t kFirstWeight = 1'000'000;
+    std::int64_t weight = kFirstWeight;
+    for (std::int64_t& own : std::span(weights).last(static_cast<std::size_t>(backups))) {
+      own = std::exchange(weight, std::max<std::int64_t>(weight / 1000, 1));
+    }
+  }
   const bool are_uneven = std::ranges::count(weights, weights.front()) < std::ssize(weights);
   if (callee.replicas != static_cast<double>(weights.size())) {
     if (are_uneven || backups > 0) {
@@ -108,22 +116,19 @@ std::string SettingsWriter::server_lines(const std::string& subject,
 std::string SettingsWriter::route_lines(const Deployed& proxy,
                                         const std::string& product,
                                         const Deployed& callee) {
-  std::vector<const ProxyRoute*> routes;
-  for (const ProxyRoute& one : proxy.configuration.routes) {
-    if (leads_to(one, callee)) {
-      const bool is_first = one.is_default && (routes.empty() || !routes.front()->is_default);
-      routes.insert(is_first ? routes.begin() : routes.end(), &one);
-    }
-  }
-  if (routes.empty()) {
+  const ProxyRoute* const first = main_route(proxy, callee);
+  if (first == nullptr) {
     return "";
   }
-  const ProxyRoute& main = *routes.front();
+  const ProxyRoute& main = *first;
   const Product* const table = find_product(proxy.product);
   const std::vector<ConfigSetting> taken =
       product.empty() ? std::vector<ConfigSetting>() : sort_settings(table, main.settings).written;
-  for (const ProxyRoute* const other : std::span(routes).subspan(product.empty() ? 0 : 1)) {
-    const SortedSettings sorted = sort_settings(table, other->settings);
+  for (const ProxyRoute& other : proxy.configuration.routes) {
+    if (!leads_to(other, callee) || (&other == first && !product.empty())) {
+      continue;
+    }
+    const SortedSettings sorted = sort_settings(table, other.settings);
     for (const ConfigSetting& one : joined(sorted.written, sorted.ignored)) {
       const ConfigSetting* const same = find_in(taken, one.name, &ConfigSetting::name);
       if (same == nullptr || same->value != one.value) {

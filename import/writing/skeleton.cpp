@@ -8,13 +8,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "import/configs/config_words.h"
 #include "import/configs/images.h"
 #include "import/traces/names.h"
 #include "import/writing/deployment_text.h"
 #include "import/writing/scenario_text.h"
 #include "import/writing/settings_text.h"
-#include "import/writing/wiring.h"
+#include "import/writing/skeleton_calls.h"
+#include "import/writing/wiring_text.h"
 #include "sim/base/parse_number.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
@@ -39,35 +42,28 @@ class SkeletonWriter {
 
   WrittenScenario write(const std::string& name) {
     const std::string times = choose_times();
-    std::vector<std::string> entries;
     std::string components;
     for (std::size_t index = 0; index < all_.size(); ++index) {
-      if (wired_[index].is_entry) {
-        entries.push_back(address_of(index));
-      }
       components += component_text(index);
     }
-    entries = entries.empty() ? std::vector{address_of(0)} : entries;
-    const std::vector<std::string> shares = shares_text(std::vector<double>(entries.size(), 1));
-    std::string text =
-        head_text(name,
-                  {"A skeleton from manifests. They show neither the load nor the times, and only "
-                   "some of the "
-                   "calls. Enter these values, or run napkin init again with --from-traces."},
-                  joined({"the load", "the operations, their calls and their times"}, unknown_));
-    text += "\nparams:\n  load: 10/s  # placeholder\n" + times +
-            "\ncomponents:\n  users:\n    kind: clients\n"
-            "    arrivals: {poisson: \"{load}\"}\n    requests:  # placeholder\n";
-    for (std::size_t index = 0; index < entries.size(); ++index) {
-      text += fmt::format("      - {{call: {}, share: {}}}\n", entries[index], shares[index]);
-    }
+    const std::vector<std::string> guessed = guessed_calls_text(wired_, own_names_);
+    const std::string text =
+        head_text(
+            name,
+            {"A skeleton from manifests. They show neither the load nor the times, and only "
+             "some of the "
+             "calls. Enter these values, or run napkin init again with --from-traces."},
+            joined(joined({"the load", "the operations and their times"}, guessed), unknown_)) +
+        "\nparams:\n  load: 10/s  # placeholder\n" + times + "\ncomponents:\n" +
+        calls_.users_text();
     settings_.add_notes(notes_);
     return {text + components + "\nrun: {seed: 1, warm_up: 5s, duration: 60s}\n",
             places_,
             settings_.written(),
             guesses(),
             fault_,
-            !times_.empty()};
+            !times_.empty(),
+            calls_text(wired_, own_names_)};
   }
 
  private:
@@ -79,7 +75,7 @@ class SkeletonWriter {
     for (const bool is_database : {false, true}) {
       for (std::size_t index = 0; index < all_.size(); ++index) {
         const bool is_sql = kind_of(index) == "sql" && !all_[index].product.starts_with("redis");
-        if (is_database ? is_sql : wired_[index].product == nullptr) {
+        if (is_database ? is_sql : is_program(index) && !wired_[index].is_proxy) {
           timed.push_back(index);
         }
       }
@@ -109,8 +105,7 @@ class SkeletonWriter {
                                 fmt::join(parameters, ", ")));
     }
     all.emplace_back(
-        "the requests: each reads or publishes once wherever it can, and none writes to a "
-        "database");
+        "the requests: each makes each of these calls once, and none writes to a database");
     for (const std::string_view key : {"replicas", "shards", "partitions", "cores"}) {
       std::vector<std::string> open;
       for (std::string_view fact : unknown_) {
@@ -125,12 +120,7 @@ class SkeletonWriter {
     return all;
   }
 
-  /// A proxy is a balancer if it has exactly one program behind it.
-  [[nodiscard]] std::string_view kind_of(std::size_t index) const {
-    const Wired& own = wired_[index];
-    const bool routes = own.is_proxy() && (own.callees.size() != 1 || !is_program(own.callees[0]));
-    return own.product == nullptr || routes ? "service" : own.product->kind;
-  }
+  [[nodiscard]] std::string_view kind_of(std::size_t index) const { return calls_.kind_of(index); }
 
   [[nodiscard]] bool is_program(std::size_t index) const { return wired_[index].is_program(); }
 
@@ -146,7 +136,7 @@ class SkeletonWriter {
   }
 
   /// The keys that follow from the number of servers of a store.
-  [[nodiscard]] std::string copies_text(std::size_t index, double servers) const {
+  std::string copies_text(std::size_t index, double servers) {
     const std::string_view kind = kind_of(index);
     const Deployed& deployed = all_[index];
     const Configuration& own = deployed.configuration;
@@ -165,6 +155,14 @@ class SkeletonWriter {
     }
     if (kind == "key_value" && servers < 3) {
       return key_line("n", count, reason) + "    r: 1\n    w: 1\n";
+    }
+    if (const std::string& evidence = wired_[index].fixed_address; !evidence.empty()) {
+      notes_.push_back(fmt::format(
+          "The callers of {} have the address of only one of its servers ({}), so they cannot "
+          "follow a failover, and the scenario has none.",
+          deployed.name,
+          evidence));
+      return key_line("fail_over_after", "never", "its callers know one server: " + evidence);
     }
     return deployed.product == "redis_sentinel" && !deployed.has_sentinel
                ? key_line("fail_over_after", "never", "the manifests have no Sentinel")
@@ -228,10 +226,15 @@ class SkeletonWriter {
     const Wired& own = wired_[index];
     const std::string_view kind = kind_of(index);
     const bool has_product = own.product != nullptr && own.product->kind == kind;
-    std::string text = settings_.lines(
-        deployed.name, has_product ? deployed.product : "", deployed.configuration.settings);
+    std::vector<ConfigSetting> settings = deployed.configuration.settings;
+    std::erase_if(settings, [&own](const ConfigSetting& one) {
+      return !own.fixed_address.empty() &&
+             is_among(plain_name(one.name), "downaftermilliseconds failovertimeout quorum ttl");
+    });
+    std::string text =
+        settings_.lines(deployed.name, has_product ? deployed.product : "", settings);
     if (kind == "balancer") {
-      text += settings_.route_lines(deployed, deployed.product, all_[own.callees.front()]);
+      text += settings_.route_lines(deployed, deployed.product, all_[calls_.callee_of(index)]);
     }
     if (deployed.lacks_files) {
       notes_.push_back(fmt::format(
@@ -252,63 +255,6 @@ class SkeletonWriter {
                                  : fmt::format("    read: {{exponential: \"{{{0}}}\"}}\n    write: "
                                                "{{exponential: \"{{2 * {0}}}\"}}\n",
                                                time->second));
-  }
-
-  /// A balancer has one component behind it. So a proxy for several ones is a service that hands
-  /// each request to the balancer of its route. Returns the address that it calls.
-  std::string add_route(std::size_t proxy, std::size_t callee, std::string& balancers) {
-    const Deployed& deployed = all_[proxy];
-    const bool has_route =
-        std::ranges::any_of(deployed.configuration.routes,
-                            [&](const ProxyRoute& one) { return leads_to(one, all_[callee]); });
-    const std::string product = has_route && is_program(callee) ? deployed.product : "";
-    const std::string settings = settings_.route_lines(deployed, product, all_[callee]);
-    if (product.empty()) {
-      return fmt::format("{{call: {}{}}}",
-                         address_of(callee),
-                         is_program(callee) || kind_of(callee) == "queue" ? "" : ", not_found: []");
-    }
-    const std::string name = names_.add(own_names_[proxy] + "_to_" + own_names_[callee]);
-    balancers += fmt::format("  {}:\n    kind: balancer\n{}{}    to: [{}.request]\n",
-                             name,
-                             like_line(product, "a route of " + deployed.name),
-                             settings,
-                             own_names_[callee]);
-    return fmt::format("{{call: {}.request, timeout: 1h}}", name);
-  }
-
-  [[nodiscard]] std::string address_of(std::size_t index) const {
-    const std::string_view kind = kind_of(index);
-    return fronts_[index] + (is_program(index) ? ".request"
-                             : kind == "sql"   ? ".read"
-                             : kind == "queue" ? ".publish"
-                                               : ".get");
-  }
-
-  /// With the components that only these steps call.
-  std::string steps_text(std::size_t index) {
-    const std::vector<std::size_t>& callees = wired_[index].callees;
-    if (kind_of(index) == "balancer") {
-      return fmt::format("    to: [{}.request]\n", own_names_[callees.front()]);
-    }
-    std::string balancers;
-    const auto time = times_.find(index);
-    std::string text = fmt::format("    on:\n      request:  # placeholder\n        - work: {}\n",
-                                   time == times_.end() ? "20us" : "\"{" + time->second + "}\"");
-    if (!wired_[index].is_proxy() || callees.size() < 2) {
-      for (const std::size_t callee : callees) {
-        text += fmt::format("        - {}\n", add_route(index, callee, balancers));
-      }
-      return text + balancers;
-    }
-    text += "        - branch:  # a proxy gives each request to one of them\n";
-    const std::vector<std::string> shares = shares_text(std::vector<double>(callees.size(), 1));
-    for (std::size_t number = 0; number < callees.size(); ++number) {
-      text += fmt::format("            - {{share: {}, steps: [{}]}}\n",
-                          shares[number],
-                          add_route(index, callees[number], balancers));
-    }
-    return text + balancers;
   }
 
   std::string component_text(std::size_t index) {
@@ -334,11 +280,17 @@ class SkeletonWriter {
       unknown_.push_back(name + ": cores");
     }
     text += settings_text(index);
-    text += is_program(index) ? steps_text(index) : "";
+    if (is_program(index)) {
+      for (const std::string& line : other_links_text(wired_, index, own_names_)) {
+        text += "    # " + printable(line) + "\n";
+      }
+      const auto time = times_.find(index);
+      text += calls_.steps_text(index, time == times_.end() ? "" : time->second);
+    }
     if (fronts_[index] != name) {
       places_["components." + fronts_[index]] = deployed.probe->place;
-      text +=
-          fmt::format("  {}:\n{}", fronts_[index], balancer_text(deployed, {name + ".request"}));
+      text += fmt::format(
+          "  {}:\n{}", fronts_[index], balancer_text(deployed, name, {name + ".request"}));
     }
     if (deployed.autoscaler && kind == "service") {
       const std::string controller = names_.add(name + "_autoscaler");
@@ -359,6 +311,7 @@ class SkeletonWriter {
   std::vector<std::string> unknown_;
   std::map<std::size_t, std::string> times_;  // the parameters of the CPU times
   SettingsWriter settings_;
+  CallsWriter calls_{{all_, wired_, own_names_, fronts_}, names_, settings_};
   std::string fault_;
 };
 

@@ -1,197 +1,324 @@
 #include "import/writing/wiring.h"
 
 #include <algorithm>
-#include <cstdint>
+#include <deque>
 #include <map>
+#include <numeric>
 #include <set>
-#include <string_view>
+#include <tuple>
+#include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include "import/configs/config_words.h"
+#include "import/writing/possible_calls.h"
 #include "sim/base/ranges.h"
-#include "sim/base/text.h"
 #include "sim/base/units.h"
 
 namespace napkin::traced {
 
 namespace {
 
+bool blocks(const Link& link) {
+  return link.role == CallRole::kRequest || link.role == CallRole::kGuess;
+}
+
+/// Finds where users enter, and follows their requests through the possible calls.
 class Wiring {
  public:
   Wiring(const std::vector<Deployed>& all, std::vector<std::string>& notes)
-      : all_(all), notes_(notes), wired_(all.size()), visits_(all.size()) {}
+      : all_(all), notes_(notes), wired_(possible_calls(all, notes)), indices_(all.size()) {
+    std::iota(indices_.begin(), indices_.end(), 0UZ);
+  }
 
   std::vector<Wired> find() && {
-    for (const bool is_alias : {false, true}) {
-      for (std::size_t index = 0; index < all_.size(); ++index) {
-        for (const std::string& name :
-             is_alias ? all_[index].aliases : std::vector{all_[index].name}) {
-          indices_.emplace(name, index);
-        }
-      }
+    add_routed_entries();
+    add_published_entries();
+    if (!has_entries()) {
+      guess_entries();
     }
-    indices_.erase("");
-    find_products();
-    // Calls lead away from the users, so a loop is cut at its far end.
-    for (const bool is_public : {true, false}) {
-      for (std::size_t index = 0; index < all_.size(); ++index) {
-        if (all_[index].is_public == is_public) {
-          add_calls(index);
-        }
-      }
-    }
-    find_entries();
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      add_queue_users(index);
-    }
+    guess_callers();
+    follow_requests();
+    add_background();
     note_unused();
     return std::move(wired_);
   }
 
  private:
-  enum class Visit : std::uint8_t { kNone, kOnTheWay, kDone };
-
-  void note(std::size_t index, const std::string& text) {
-    add_once(notes_, fmt::format("{}: {}.", all_[index].named_at.origin, text));
+  [[nodiscard]] bool has_entries() const {
+    return std::ranges::any_of(wired_, [](const Wired& one) { return one.entry.has_value(); });
   }
 
-  [[nodiscard]] bool is_queue(std::size_t index) const {
-    return wired_[index].product != nullptr && wired_[index].product->kind == "queue";
+  [[nodiscard]] bool serves_users(std::size_t index) const {
+    return wired_[index].is_program() && !is_background_program(all_[index], all_) &&
+           !is_other_store(all_[index].image, all_[index].name);
   }
 
-  [[nodiscard]] std::set<std::size_t> mentioned_by(std::size_t caller) const {
-    std::set<std::size_t> mentioned;
-    for (const std::string& name : all_[caller].mentions) {
-      if (const auto found = indices_.find(name);
-          found != indices_.end() && found->second != caller) {
-        mentioned.insert(found->second);
-      }
-    }
-    return mentioned;
-  }
-
-  /// An unknown image gets the product of the addresses that lead to it.
-  void find_products() {
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      wired_[index] = {product_named(all_[index].product), all_[index].product_origin};
-    }
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      std::vector<std::string> outside;
-      for (const auto& [scheme, host, shown] : all_[index].addresses) {
-        auto found = indices_.end();
-        for (const std::string& name : names_of_host(host)) {
-          found = found == indices_.end() ? indices_.find(name) : found;
-        }
-        if (found == indices_.end()) {
-          if (!is_among(host, "localhost 0.0.0.0 127.0.0.1")) {
-            add_once(outside, shown);
-          }
-        } else if (Wired& callee = wired_[found->second]; callee.product == nullptr) {
-          callee = {product_of_scheme(scheme),
-                    fmt::format("{} has a {}:// address for it", all_[index].name, scheme)};
+  /// The programs to which any possible call leads from an entry, and the entries.
+  [[nodiscard]] std::set<std::size_t> within_reach() const {
+    std::set<std::size_t> found;
+    std::vector<std::size_t> next = indices_;
+    std::erase_if(next, [this](std::size_t one) { return !wired_[one].entry; });
+    while (!next.empty()) {
+      const std::size_t one = next.back();
+      next.pop_back();
+      for (const Link& link : found.insert(one).second ? wired_[one].links : std::vector<Link>()) {
+        if (link.role != CallRole::kStartOrder) {
+          next.push_back(link.callee);
         }
       }
-      if (!outside.empty() && wired_[index].is_program()) {
-        note(index,
-             fmt::format("{} has addresses of {}, which the skeleton lacks",
-                         all_[index].name,
-                         fmt::join(outside, ", ")));
+    }
+    return found;
+  }
+
+  /// The first of these is the likeliest entry: few others call it, and it is a proxy.
+  [[nodiscard]] std::vector<std::size_t> candidates() const {
+    std::vector<std::size_t> some = indices_;
+    std::erase_if(some, [this](std::size_t one) { return !serves_users(one); });
+    std::map<std::size_t, std::pair<bool, bool>> is_called;  // for certain, and by a guess
+    for (const std::size_t caller : some) {
+      for (const Link& link : wired_[caller].links) {
+        is_called[link.callee].first |=
+            link.role != CallRole::kStartOrder && link.role != CallRole::kGuess;
+        is_called[link.callee].second |= link.role == CallRole::kGuess;
       }
+    }
+    std::ranges::stable_sort(some, {}, [&](std::size_t one) {
+      return std::tuple(is_called[one].first, !is_front_door(one), is_called[one].second);
+    });
+    return some;
+  }
+
+  [[nodiscard]] bool is_front_door(std::size_t index) const {
+    return wired_[index].is_proxy || names_front_end(all_[index].name) ||
+           std::ranges::any_of(all_[index].entrances, [](const Entrance& one) {
+             return one.is_routed || one.port == "80" || one.port == "443";
+           });
+  }
+
+  /// The paths of an Ingress get equal shares, and the weights of a route divide one of these.
+  void add_routed_entries() {
+    for (const std::size_t index : indices_) {
+      std::optional<Entry> entry;
+      for (const Entrance& one : all_[index].entrances) {
+        if (one.is_routed && one.weight > (entry ? entry->weight : 0) &&
+            wired_[index].is_program()) {
+          entry = {CallRole::kRequest, one.evidence, one.weight, one.timeout};
+        }
+      }
+      wired_[index].entry = entry ? entry : wired_[index].entry;
     }
   }
 
-  /// Turns the mentions of a program into calls, and then those of its callees.
-  void add_calls(std::size_t caller) {
-    if (visits_[caller] != Visit::kNone || !wired_[caller].is_program()) {
+  /// Files for developers publish the port of each program, so a port counts only if no other entry
+  /// leads there. Beside a front door, it may also be meant for operators.
+  void add_published_entries() {
+    bool has_front_door = std::ranges::any_of(
+        indices_, [this](std::size_t one) { return wired_[one].entry && is_front_door(one); });
+    for (const std::size_t index : candidates()) {
+      const Entrance* const port = find_in(all_[index].entrances, false, &Entrance::is_routed);
+      const bool is_beside = has_front_door && !is_front_door(index);
+      if (port == nullptr || within_reach().contains(index) ||
+          (is_beside && std::ranges::none_of(wired_[index].links, blocks))) {
+        continue;
+      }
+      wired_[index].entry = {is_beside ? CallRole::kGuess : CallRole::kRequest, port->evidence};
+      has_front_door = has_front_door || is_front_door(index);
+    }
+  }
+
+  void guess_entries() {
+    bool has_proxy = false;
+    for (const std::size_t index : candidates()) {
+      const bool is_proxy = wired_[index].is_proxy;
+      if (!within_reach().contains(index) && (is_proxy || !has_proxy)) {
+        wired_[index].entry = is_proxy ? Entry{CallRole::kRequest, "it is a proxy"}
+                                       : Entry{CallRole::kGuess, "no port is published"};
+        has_proxy = has_proxy || is_proxy;
+      }
+    }
+    if (has_entries()) {
       return;
     }
-    visits_[caller] = Visit::kOnTheWay;
-    std::set<std::size_t> mentioned = mentioned_by(caller);
-    // The routes of a proxy say more than its depends_on.
-    const std::vector<ProxyRoute>& routes = all_[caller].configuration.routes;
-    std::erase_if(mentioned, [&](std::size_t one) {
-      return !routes.empty() && std::ranges::none_of(routes, [&](const ProxyRoute& route) {
-        return leads_to(route, all_[one]);
-      });
-    });
-    const bool forwards =
-        wired_[caller].is_proxy() &&
-        std::ranges::any_of(mentioned, [this](auto one) { return wired_[one].is_program(); });
-    for (const std::size_t callee : mentioned) {
-      const char* const reason = visits_[callee] == Visit::kOnTheWay ? "it would close a loop"
-                                 : forwards && !wired_[callee].is_program()
-                                     ? "a proxy only forwards requests"
-                                     : nullptr;
-      if (reason != nullptr) {
-        note(caller,
-             fmt::format("{} names {}, but does not call it in the skeleton, because {}",
-                         all_[caller].name,
-                         all_[callee].name,
-                         reason));
-      } else if (!is_queue(callee)) {
-        wired_[caller].callees.push_back(callee);
-        called_.insert(callee);
-        add_calls(callee);
+    const bool has_programs = std::ranges::any_of(wired_, &Wired::is_program);
+    for (Wired& one : wired_) {
+      if (one.is_program() || !has_programs) {
+        one.entry = {CallRole::kGuess, "nothing else serves requests"};
       }
     }
-    visits_[caller] = Visit::kDone;
   }
 
-  /// Users can call only a published port, if the manifests have one.
-  void find_entries() {
-    const auto is_uncalled = [this](std::size_t index) {
-      return !called_.contains(index) && wired_[index].is_program();
+  /// The only application within reach that calls no further one; nothing if there are several.
+  [[nodiscard]] std::optional<std::size_t> last_application() const {
+    std::vector<std::size_t> last;
+    std::ranges::copy_if(within_reach(), std::back_inserter(last), [this](std::size_t one) {
+      return serves_users(one) && !wired_[one].is_proxy && !all_[one].serves_only_files &&
+             std::ranges::none_of(wired_[one].links, [this](const Link& link) {
+               return blocks(link) && serves_users(link.callee);
+             });
+    });
+    return last.size() == 1 ? std::optional(last.front()) : std::nullopt;
+  }
+
+  /// Addresses are often in the code. So the last application is the likely caller of a program
+  /// that has neither a port nor a caller, and then of such a store, unless it has one of that
+  /// kind.
+  void guess_callers() {
+    const auto kind_of = [this](std::size_t one) {
+      return wired_[one].is_program() ? std::string_view() : wired_[one].product->kind;
     };
-    bool has_public = false;
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      has_public = has_public || (is_uncalled(index) && all_[index].is_public);
+    for (const bool is_store : {false, true}) {
+      const std::optional<std::size_t> caller = last_application();
+      for (const std::size_t one : caller ? indices_ : std::vector<std::size_t>()) {
+        std::vector<Link>& links = wired_[*caller].links;
+        const bool has_alike = std::ranges::any_of(links, [&](const Link& link) {
+          return !kind_of(one).empty() && kind_of(link.callee) == kind_of(one);
+        });
+        const bool fits = is_store
+                              ? !serves_users(one) && !is_background_program(all_[one], all_)
+                              : serves_users(one) && all_[one].entrances.empty() &&
+                                    !wired_[one].is_proxy && names_front_end(all_[*caller].name);
+        if (fits && !has_alike && !is_known(one) && !wired_[one].entry &&
+            find_in(links, one, &Link::callee) == nullptr) {
+          links.push_back({one, CallRole::kGuess, "nothing else could call it"});
+        }
+      }
     }
-    const bool has_programs = std::ranges::any_of(wired_, &Wired::is_program);
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      wired_[index].is_entry =
-          !has_programs || (is_uncalled(index) && (!has_public || all_[index].is_public));
-      if (wired_[index].is_entry) {
+  }
+
+  [[nodiscard]] bool is_known(std::size_t callee) const {
+    return std::ranges::any_of(wired_, [callee](const Wired& one) {
+      return std::ranges::any_of(one.links, [callee](const Link& link) {
+        return link.callee == callee && link.role != CallRole::kStartOrder;
+      });
+    });
+  }
+
+  /// The most calls of `callee` that one request to `from` can cause by the steps so far.
+  [[nodiscard]] double calls_of(std::size_t callee,
+                                std::size_t from,
+                                std::map<std::size_t, double>& known) const {
+    if (const auto [found, is_new] = known.try_emplace(from, from == callee ? 1 : 0);
+        !is_new || from == callee) {
+      return found->second;
+    }
+    double calls = 0;
+    for (const Link& link : wired_[from].links) {
+      const double own = followed_.contains(&link) ? calls_of(callee, link.callee, known) : 0;
+      calls = wired_[from].is_proxy ? std::max(calls, own) : calls + own;
+    }
+    for (const std::size_t consumer : wired_[from].consumers) {
+      calls += calls_of(callee, consumer, known);
+    }
+    return known[from] = calls;
+  }
+
+  [[nodiscard]] bool closes_loop(std::size_t caller, const Link& link) const {
+    std::map<std::size_t, double> known;
+    return calls_of(caller, link.callee, known) > 0;
+  }
+
+  /// For each entry.
+  [[nodiscard]] std::vector<double> calls_of(std::size_t callee) const {
+    std::map<std::size_t, double> known;
+    return collected(indices_, [&](std::size_t one) {
+      return wired_[one].entry ? calls_of(callee, one, known) : 0;
+    });
+  }
+
+  /// False if the link would close a loop, or repeat a guess.
+  bool follow(std::size_t caller, Link& link) {
+    if (closes_loop(caller, link)) {
+      link.role = CallRole::kLoop;
+      return false;
+    }
+    const std::vector<double> before = calls_of(link.callee);
+    followed_.insert(&link);
+    const auto is_once = [](double old, double now) { return old == 0 || now == old; };
+    if (link.role == CallRole::kGuess &&
+        !std::ranges::equal(before, calls_of(link.callee), is_once)) {
+      followed_.erase(&link);
+      link.role = CallRole::kRepeatedGuess;
+      return false;
+    }
+    const ProxyRoute* const route = main_route(all_[caller], all_[link.callee]);
+    link.is_step = route == nullptr ? blocks(link) : !route->is_inner;
+    return true;
+  }
+
+  /// All certain calls come before the next guess, and guesses near the users come first.
+  void follow_requests() {
+    std::deque<std::pair<std::size_t, Link*>> certain;
+    std::deque<std::pair<std::size_t, Link*>> guessed;
+    const auto reach = [&](std::size_t index) {
+      if (!reached_.insert(index).second) {
+        return;
+      }
+      for (Link& link : wired_[index].links) {
+        if (blocks(link) || (wired_[index].is_proxy && link.role != CallRole::kStartOrder)) {
+          (link.role == CallRole::kGuess ? guessed : certain).emplace_back(index, &link);
+        }
+      }
+    };
+    for (const std::size_t index : indices_) {
+      if (wired_[index].entry) {
         reach(index);
       }
     }
-  }
-
-  void reach(std::size_t index) {
-    if (reached_.insert(index).second) {
-      for (const std::size_t callee : wired_[index].callees) {
-        reach(callee);
+    while (!certain.empty() || !guessed.empty()) {
+      auto& next = certain.empty() ? guessed : certain;
+      const auto [caller, link] = next.front();
+      next.pop_front();
+      if (follow(caller, *link)) {
+        reach(link->callee);
       }
     }
   }
 
-  /// An address does not tell a publisher from a consumer. Programs that users reach publish.
-  void add_queue_users(std::size_t index) {
-    for (const std::size_t queue : mentioned_by(index)) {
-      if (is_queue(queue) && wired_[index].product == nullptr) {
-        if (reached_.contains(index)) {
-          wired_[index].callees.push_back(queue);
-          called_.insert(queue);
-        } else {
-          wired_[queue].consumers.push_back(index);
-          consuming_.insert(index);
+  /// An address does not tell a publisher from a consumer. Programs that users do not reach
+  /// consume.
+  void add_background() {
+    std::vector<std::size_t> others = indices_;
+    std::erase_if(others, [this](std::size_t one) { return reached_.contains(one); });
+    for (const std::size_t index : others) {
+      for (Link& link : wired_[index].links) {
+        if (blocks(link) && wired_[link.callee].is_queue()) {
+          wired_[link.callee].consumers.push_back(index);
+          link.role = CallRole::kBackground;
+        }
+      }
+    }
+    for (const std::size_t index : others) {
+      for (Link& link : wired_[index].links) {
+        if (!blocks(link)) {
+          continue;
+        }
+        const bool only_waits = link.role == CallRole::kGuess && serves_users(link.callee);
+        link.role = only_waits                 ? CallRole::kStartOrder
+                    : closes_loop(index, link) ? CallRole::kLoop
+                                               : CallRole::kBackground;
+        link.is_step = link.role == CallRole::kBackground;
+        if (link.is_step) {
+          followed_.insert(&link);
         }
       }
     }
   }
 
   void note_unused() {
-    for (std::size_t index = 0; index < all_.size(); ++index) {
-      const std::string& name = all_[index].name;
-      if (!called_.contains(index) && !wired_[index].is_entry && !consuming_.contains(index)) {
-        note(index, fmt::format("the manifests show no caller of {}, so it gets no load", name));
-      } else if (is_queue(index) && wired_[index].consumers.empty()) {
-        note(
-            index,
-            fmt::format("each program with the address of {} publishes to it in the skeleton; move "
-                        "those that read it to its consumers",
-                        name));
+    for (const std::size_t index : indices_) {
+      Wired& own = wired_[index];
+      const auto has_it = [index](const Wired& one) {
+        return find_in(one.consumers, index) != nullptr;
+      };
+      own.lacks_caller = !reached_.contains(index) && !is_known(index) &&
+                         !is_background_program(all_[index], all_) &&
+                         std::ranges::none_of(wired_, has_it);
+      if (own.is_queue() && own.consumers.empty() && reached_.contains(index) && !own.entry) {
+        notes_.push_back(fmt::format(
+            "{}: each program with the address of {} publishes to it in the skeleton; move those "
+            "that read it to its consumers.",
+            all_[index].named_at.origin,
+            all_[index].name));
       }
     }
   }
@@ -199,17 +326,28 @@ class Wiring {
   const std::vector<Deployed>& all_;
   std::vector<std::string>& notes_;
   std::vector<Wired> wired_;
-  std::vector<Visit> visits_;
-  std::map<std::string, std::size_t> indices_;  // by the name in the manifests
-  std::set<std::size_t> called_;
-  std::set<std::size_t> reached_;  // by the requests of users
-  std::set<std::size_t> consuming_;
+  std::vector<std::size_t> indices_;  // of all programs
+  std::set<std::size_t> reached_;     // by the requests of users
+  std::set<const Link*> followed_;    // the steps, and the detours of proxies
 };
 
 }  // namespace
 
 std::vector<Wired> wiring_of(const std::vector<Deployed>& all, std::vector<std::string>& notes) {
   return Wiring(all, notes).find();
+}
+
+std::optional<std::size_t> target_of(const ProxyRoute::Detour& detour,
+                                     const Deployed& proxy,
+                                     const std::vector<Deployed>& all) {
+  const ProxyRoute* const route =
+      find_in(proxy.configuration.routes, detour.label, &ProxyRoute::label);
+  for (std::size_t index = 0; route != nullptr && index < all.size(); ++index) {
+    if (leads_to(*route, all[index]) && &all[index] != &proxy) {
+      return index;
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace napkin::traced

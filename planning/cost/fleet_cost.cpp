@@ -117,7 +117,7 @@ FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices, const Fl
     const ScenarioPlan::Part& part = plan.parts[index];
     if (part.kind == Machines::kKind) {
       add_machines(plan, part, prices, cost);
-    } else if (part.machines.empty() && is_in_system(part)) {
+    } else if (part.machines.empty() && has_own_servers(part)) {
       add_component(plan, part, needs[index].memory(), prices, sizes, cost);
     }
   }

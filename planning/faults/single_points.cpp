@@ -1,20 +1,22 @@
 #include "planning/faults/single_points.h"
 
 #include <algorithm>
-#include <utility>
+#include <tuple>
 
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
 
 namespace napkin::planning {
 
 namespace {
 
-ComponentTrial try_component(const std::string& name,
+ComponentTrial try_component(const ScenarioPlan& plan,
                              std::size_t part,
                              const Topology::Instances& instances,
                              FaultTrials& faults) {
   constexpr std::size_t kPerComponent = 16;
+  const std::string& name = plan.parts[part].name;
   const auto& [all, lone] = instances;
   ComponentTrial trial{.part = part, .peers = lone.empty() ? all.size() - 1 : 0};
   const std::vector<std::string>& candidates = lone.empty() ? all : lone;
@@ -36,11 +38,13 @@ ComponentTrial try_component(const std::string& name,
     const Outage& outage = killed.outage;
     trial.overloads = trial.overloads || (is_stable && trial.peers > 0 &&
                                           judge_trial(killed.result).verdict == Verdict::kMissed);
-    if (std::pair(outage.is_lasting, outage.unanswered) >=
-        std::pair(trial.worst.is_lasting, trial.worst.unanswered)) {
-      trial.worst = outage;
-    }
+    const auto harm = [](const Outage& one) {
+      return std::tuple(one.is_lasting, one.unanswered, one.length);
+    };
+    trial.worst = harm(outage) >= harm(trial.worst) ? outage : trial.worst;
   }
+  trial.awaits_replacement = trial.peers == 0 && !trial.worst.is_lasting &&
+                             trial.worst.length >= 1s && autoscaler_of(plan, name) != nullptr;
   if (!trial.is_single_point()) {
     const std::string& address = trial.addresses.front();
     const Outage silent = faults.kill({address, {address}}, HostFault::kPowerFailure).outage;
@@ -60,8 +64,7 @@ std::vector<ComponentTrial> find_single_points(const ScenarioPlan& plan,
     faults.run_healthy();
     for (std::size_t part = 0; part < topology.instances.size(); ++part) {
       if (!topology.instances[part].all.empty()) {
-        found.push_back(
-            try_component(plan.parts[part].name, part, topology.instances[part], faults));
+        found.push_back(try_component(plan, part, topology.instances[part], faults));
       }
     }
   });

@@ -93,7 +93,7 @@ void add_critical_path(const Traffic& traffic, Topology& topology) {
 /// The addresses of all instances of a component, by the data that they hold: instances of one
 /// group can replace each other, shards cannot.
 std::map<std::string, std::vector<std::string>> groups_of(const ScenarioPlan::Part& part) {
-  if (part.plan.profile.instance_steps.empty() || !is_in_system(part)) {
+  if (part.plan.profile.instance_steps.empty() || !has_own_servers(part)) {
     return {};
   }
   std::map<std::string, std::vector<std::string>> groups{{part.name, {part.name}}};

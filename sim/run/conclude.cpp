@@ -192,9 +192,28 @@ void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
+/// A guess about a part that a fault has hit comes first.
+void doubt_guessed_calls(const ScenarioPlan& plan, RunResult& result) {
+  std::vector<std::string> guesses = guessed_calls(plan.root);
+  std::ranges::stable_partition(guesses, [&result](const std::string& guess) {
+    return std::ranges::any_of(result.timeline, [&guess](const TimelineEvent& event) {
+      return event.components.contains(guess.substr(guess.rfind(' ') + 1));
+    });
+  });
+  if (!guesses.empty()) {
+    result.notices.add(
+        NoticeCode::kGuessedCall,
+        guesses.front(),
+        worded("This result rests on a guess: {guesses}. Correct the calls, and then remove these "
+               "entries of \"unknown\"",
+               {{"guesses", guesses_text(guesses)}}));
+  }
+}
+
 /// Withholds a headroom that rests on placeholders or that a gap could undo, and qualifies one from
 /// a low utilisation.
 void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
+  doubt_guessed_calls(plan, result);
   auto [unknown, cpus] = doubts_of(plan);
   const EvidenceKeys evidence = evidence_keys(plan);
   if (evidence.differs && unknown.empty()) {

@@ -31,6 +31,23 @@ std::string unknown_facts_warning(const Node& root) {
                        : "");
 }
 
+std::vector<std::string> guessed_calls(const Node& root) {
+  constexpr std::string_view kStart = "whether ";
+  std::vector<std::string> guesses;
+  for (const std::string& fact : unknown_facts(root)) {
+    if (fact.starts_with(kStart)) {
+      guesses.push_back(fact.substr(kStart.size()));
+    }
+  }
+  return guesses;
+}
+
+std::string guesses_text(const std::vector<std::string>& guesses) {
+  const std::size_t more = guesses.size() - 1;
+  return "whether " + guesses.front() +
+         (more == 0 ? "" : fmt::format(", and {} more call{}", more, more == 1 ? "" : "s"));
+}
+
 std::vector<LowLoadCpu> measured_cpus(const Node& root) {
   std::vector<LowLoadCpu> found;
   const Node measured = root.at("cpu_measured_at");

@@ -25,6 +25,12 @@ inline constexpr double kCpuSavingMax = 0.5;
 /// A warning without its last full stop; empty if all facts are known.
 [[nodiscard]] std::string unknown_facts_warning(const Node& root);
 
+/// The facts that begin with "whether", without that word: "web calls db".
+[[nodiscard]] std::vector<std::string> guessed_calls(const Node& root);
+
+/// "whether web calls db, and 3 more calls". Requires: a guess.
+[[nodiscard]] std::string guesses_text(const std::vector<std::string>& guesses);
+
 /// A component whose CPU time was measured at a low utilisation.
 struct LowLoadCpu {
   std::string component;

@@ -22,6 +22,10 @@ enum class PartOwner : std::uint8_t { kSystem, kUsers, kTest };
 /// system, unless they belong to the test.
 [[nodiscard]] bool is_in_system(const ScenarioPlan::Part& part);
 
+/// False outside of the system, and for a part that belongs to the process of another component,
+/// such as one route of a proxy.
+[[nodiscard]] bool has_own_servers(const ScenarioPlan::Part& part);
+
 /// True for a part of others that does not give its `bandwidth`. It stands for many devices, or for
 /// a fleet of unknown size, so no card limits what it receives.
 [[nodiscard]] bool receives_freely(const ScenarioPlan::Part& part);

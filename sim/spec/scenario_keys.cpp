@@ -230,7 +230,7 @@ void declare_basis(Declaration<ScenarioKeys>& keys) {
       .optional()
       .help(
           "facts for which the scenario has placeholders; plan names no capacity until the list is "
-          "empty");
+          "empty; one such as \"whether web calls db\" marks a guessed call");
   keys.key("cpu_measured_at", &ScenarioKeys::params, only_checked(map_of(values::ratio().info)))
       .optional()
       .help(
@@ -332,7 +332,9 @@ void declare(Declaration<PartKeys>& keys) {
   keys.text("machine", &PartKeys::machine)
       .help("its entry of machines; by default a machine of its own");
   keys.text("belongs_to", &PartKeys::belongs_to)
-      .help("users, provider or test: outside of zones, bills and limits");
+      .help(
+          "users, provider or test: outside of zones, bills and limits; a component: a part of its "
+          "process, which graph and plan neither kill nor bill");
 }
 
 }  // namespace napkin

@@ -36,6 +36,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kFailsAnyway, "fails_anyway", NoticeWeight::kFinding},
     {NoticeCode::kScriptError, "script_error", NoticeWeight::kDoubt},
     {NoticeCode::kScriptSlip, "script_slip", NoticeWeight::kDoubt},
+    {NoticeCode::kGuessedCall, "guessed_call", NoticeWeight::kDoubt},
     {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},
     {NoticeCode::kAssumedValue, "assumed_value", NoticeWeight::kDoubt},
     {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kDoubt},

@@ -18,6 +18,7 @@ enum class NoticeCode : std::uint8_t {
   kFailsAnyway,
   kScriptError,
   kScriptSlip,
+  kGuessedCall,
   kIgnoredSetting,
   kAssumedValue,
   kMissingRecipients,

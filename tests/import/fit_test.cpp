@@ -21,5 +21,22 @@ TEST(RangeFit, KeepsTheWrittenValuesIfItFindsNoBetterOnes) {
   EXPECT_EQ(best_beside(29e6), GridPoint{1});
 }
 
+TEST(RangeFit, KeepsEachSplitOfATimeThatTheLatenciesCannotTell) {
+  const std::vector<LoadStep> steps{{.load = 10, .latencies = {{0.5, 22e6}}}};
+  const auto sum = [](const GridPoint& point, const LoadStep& step) {
+    return Prediction{.step = step,
+                      .latencies = {point.empty() ? 1e9 : 1e6 * (2 + point[0] + point[1])}};
+  };
+  const Fit fit = fit_ranges(steps, 10, {2, 18}, sum, {0, 1});
+  EXPECT_EQ(fit.lowest, (GridPoint{0, 0}));
+  EXPECT_GE(fit.highest[0], 20);
+  EXPECT_GE(fit.highest[1], 20);
+
+  const auto only_second = [](const GridPoint& point, const LoadStep& step) {
+    return Prediction{.step = step, .latencies = {point.empty() ? 1e9 : 1e6 * (2 + point[1])}};
+  };
+  EXPECT_TRUE(fit_ranges(steps, 10, {2, 18}, only_second, {0, 1}).rivals.empty());
+}
+
 }  // namespace
 }  // namespace napkin::traced

@@ -1,6 +1,7 @@
 """configurations.py NAPKIN [TEST...]: init reads the configuration of real products, and recognises their stores."""
 
 import json
+import math
 import re
 
 import yaml
@@ -137,7 +138,8 @@ class Findings(Case):
                          {"global.maxconn": "500 p.cfg:2", "mode": "http p.cfg:6", "timeout server": "5s p.cfg:7"})
         self.assertRegex(said, "Guessed, the most important first: the load.* Next: napkin run x.yaml")
         self.calibrate(self.write("m.csv", "load,p50 (ms)\n10/s,6\n"), status=(3,))
-        self.assertAlmostEqual(self.likely("params.pool_cpu", CALIBRATED), 5, delta=1)
+        # The network takes 1 ms, and the median of an exponential time is ln 2 times its mean.
+        self.assertAlmostEqual(self.likely("params.pool_cpu", CALIBRATED), 5 / math.log(2), delta=1)
 
     def test_a_fit_that_misses_its_only_load_gives_no_capacity(self) -> None:
         self.write("x.yaml", ONE_LOAD % ", {call: db.write}, {call: db.write}")
