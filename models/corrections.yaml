@@ -469,7 +469,7 @@ scenarios:
     add: &limiter
       components:
         "{self}_limit": {kind: limiter, limit: "{n}", per: "1{unit}", "burst?": "{b}", "algorithm?": "{a}", to: "{self_operations}"}
-    say: &limited "then let the callers of {self} call {self}_limit"
+    say: &limited "then let the callers of {self} call {self}_limit, which has the same operations"
   - {in: service, match: {rate_limit|max_rate: "{n:count}/{unit}"}, add: *limiter, say: *limited}
   - in: balancer
     match: {rate_limit|limiter: *limit}
@@ -678,6 +678,10 @@ scenarios:
   - in: scenario
     match: {network|latency|latencies|links: "{m:map}"}
     say: "latencies are one way, as in links: [{{between: [east, west], latency: 40ms}}]; within a region, see napkin help regions"
+  - in: links
+    match: {from: "{a}", to: "{b}", rtt|round_trip: "{t:duration}"}
+    write: {between: ["{a}", "{b}"], latency: "{t / 2}"}
+    say: a latency is one way
   - {in: links, match: {rtt|round_trip: "{t:duration}"}, write: {latency: "{t / 2}"}, say: a latency is one way}
   - {in: links, match: {from: "{a}", to: "{b}"}, write: {between: ["{a}", "{b}"]}}
   - {in: scenario, match: {simulation|sim|simulate: "{m:map}"}, write: {run: "{m}"}}

@@ -122,6 +122,9 @@ std::string effect_text(const ComponentTrial& trial) {
   const planning::Outage& outage = trial.worst;
   const std::string length =
       reports::duration(reports::two_digits(static_cast<double>(outage.length.count())));
+  if (trial.fails_anyway) {
+    return "unknown, because requests also fail without a fault";
+  }
   if (trial.awaits_replacement) {
     return "requests fail for " + length + ", until it is replaced";
   }
@@ -140,7 +143,7 @@ std::string effect_text(const ComponentTrial& trial) {
           ? (after.empty() ? "no request fails without it" : "service returns" + after)
       : trial.peers == 1 ? "the other one takes over" + after
                          : "others take over" + after;
-  return peers + (trial.fails_if_silent ? ", unless it is silent" : "");
+  return peers + (trial.fails_if_silent ? ", unless it dies without refusing calls" : "");
 }
 
 Table trials_table(const ScenarioPlan& plan, const std::vector<ComponentTrial>& trials) {

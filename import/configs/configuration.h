@@ -52,6 +52,7 @@ struct ProxyRoute {
   struct Detour {
     enum class Sort : std::uint8_t {
       kBefore,    ///< a request needs its approval
+      kOptional,  ///< the same, but a request goes on if that route fails
       kMirror,    ///< it gets a copy, for which nothing waits
       kFallback,  ///< it answers after a failure
       kErrorPage  ///< it only writes the text of a failure

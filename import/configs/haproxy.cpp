@@ -267,7 +267,8 @@ class HaproxyFile {
         own.settings = usual;
         override_with(own.settings, one.options);
       }
-      if (own.value_of("disabled") == "true") {
+      // A drained server gets no requests, and does not keep the backups from serving.
+      if (own.value_of("disabled") == "true" || own.value_of("weight") == "0") {
         continue;
       }
       ProxyRoute::Server& server = route.servers.emplace_back(one.server);

@@ -80,7 +80,9 @@ bool names_worker(std::string_view name, std::string_view command) {
   return has_any_word(name,
                       "worker workers celery celeryd beat celerybeat sidekiq resque rq cron crond "
                       "cronjob scheduler consumer consumers housekeeping job jobs horizon async "
-                      "background backup cleanup") ||
+                      "background backup cleanup processor bot eureka") ||
+         is_among(plain_name(name),
+                  "configserver configservice discoveryserver discoveryservice") ||
          std::ranges::any_of(split_at(command, " \t\n\"',;[]/"), [](const std::string& word) {
            return is_among(word,
                            "worker celery sidekiq rqworker queue:work horizon cron crond dramatiq "
@@ -89,7 +91,8 @@ bool names_worker(std::string_view name, std::string_view command) {
 }
 
 bool names_front_end(std::string_view name) {
-  return has_any_word(name, "frontend front ui client webapp storefront dashboard");
+  return has_any_word(name,
+                      "frontend front ui client webapp storefront dashboard gateway apigateway");
 }
 
 bool is_other_store(std::string_view image, std::string_view name) {
@@ -122,10 +125,11 @@ bool is_database_proxy(std::string_view image) {
 
 bool is_telemetry(std::string_view image) {
   const std::string name = name_of_image(image);
-  return name.starts_with("opentelemetry-collector") || name.ends_with("exporter") ||
+  return has_any_word(name, "prometheus grafana zipkin jaeger") ||
+         name.starts_with("opentelemetry-collector") || name.ends_with("exporter") ||
          image.find("jaegertracing/") != image.npos ||
          (!name.empty() && is_among(name,
-                                    "prometheus grafana tempo loki promtail zipkin zipkin-slim "
+                                    "tempo loki promtail "
                                     "cadvisor fluentd fluent-bit alertmanager"));
 }
 

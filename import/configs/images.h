@@ -35,10 +35,11 @@ struct ImageProduct {
 /// True for a name such as `db-init`, whose program runs once and serves no requests.
 [[nodiscard]] bool names_job(std::string_view name);
 
-/// True for the name or the command of a worker or a periodic task, such as `celery beat`.
+/// True for the name or the command of a worker, a periodic task or a registry, such as `celery
+/// beat`.
 [[nodiscard]] bool names_worker(std::string_view name, std::string_view command);
 
-/// True for a name such as `frontend` or `admin-ui`.
+/// True for a name such as `frontend` or `api-gateway`.
 [[nodiscard]] bool names_front_end(std::string_view name);
 
 /// True for a store or a broker that is none of napkin's products, such as Elasticsearch.

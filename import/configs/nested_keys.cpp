@@ -116,8 +116,12 @@ class EnvoyRoutes {
     approval_ = {};
     for (const Node& one : http_filters.items()) {
       const std::string name = one.at("name").text();
-      if (name.ends_with("ext_authz") &&
-          one.at("typed_config").at("failure_mode_allow").text() != "true") {
+      if (name.ends_with("ext_authz")) {
+        needs_approval_ = one.at("typed_config").at("failure_mode_allow").text() != "true";
+        for_each_map_with(one, "timeout", [&](const Node& map) {
+          outer.push_back({.name = "the timeout of ext_authz",
+                           .origin = text_.origin(map.at("timeout").mark().line)});
+        });
         for (const std::string_view key : {"cluster", "cluster_name"}) {
           for_each_map_with(one, key, [&](const Node& map) { approval_ = map.at(key); });
         }
@@ -163,10 +167,18 @@ class EnvoyRoutes {
         std::erase_if(route.settings, [&action](const ConfigSetting& one) {
           return action.at("retry_policy") && one.scope == "retry_policy";
         });
-        add_nested_keys(text_, scope.empty() ? Node() : action, scope, "", route.settings);
+        add_nested_keys(text_,
+                        scope.empty() ? Node() : action,
+                        scope,
+                        "weighted_clusters request_mirror_policies",
+                        route.settings);
         add_cluster(cluster->second, route);
         route.weight = weight / std::max(all, 1.0);
-        add_detour(approval_, ProxyRoute::Detour::Sort::kBefore, "ext_authz", route);
+        add_detour(approval_,
+                   needs_approval_ ? ProxyRoute::Detour::Sort::kBefore
+                                   : ProxyRoute::Detour::Sort::kOptional,
+                   "ext_authz",
+                   route);
         for_each_child(action.at("request_mirror_policies"), [&](const Node& one) {
           add_detour(one.at("cluster"), ProxyRoute::Detour::Sort::kMirror, "the mirror", route);
         });
@@ -216,6 +228,7 @@ class EnvoyRoutes {
   Configuration& into_;
   std::map<std::string, Node> clusters_;
   Node approval_;  // the cluster that authorises the requests of the present filter
+  bool needs_approval_ = true;
 };
 
 }  // namespace

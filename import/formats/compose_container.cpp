@@ -12,6 +12,9 @@ namespace napkin::traced {
 
 namespace {
 
+/// A repository keeps its `.env` private, and has an example in its place.
+constexpr std::string_view kEndingsOfExamples[] = {"", ".example", ".sample", ".dist", ".template"};
+
 std::filesystem::path folder_of(const Node& place) {
   return std::filesystem::path(place.mark().file()).parent_path();
 }
@@ -32,15 +35,14 @@ std::vector<EnvironmentVariable> variables_in(const std::optional<ConfigText>& f
 
 }  // namespace
 
-/// A repository keeps its `.env` private, and has an example in its place.
 const std::vector<EnvironmentVariable>& ManifestReader::variables_beside(const Node& node) {
   const auto [known, is_new] = variables_.try_emplace(folder_of(node).string());
-  for (const std::string_view name : {".env", ".env.example", ".env.sample", ".env.dist"}) {
+  for (const std::string_view ending : kEndingsOfExamples) {
+    const std::string name = ".env" + std::string(ending);
     if (is_new && known->second.empty() && given_.may_mount(folder_of(node), name)) {
       known->second = variables_in(given_.read(folder_of(node) / name));
       if (!known->second.empty() && name != ".env") {
-        notes_.push_back("There is no .env, so the variables have the values of " +
-                         std::string(name) + ".");
+        notes_.push_back("There is no .env, so the variables have the values of " + name + ".");
       }
     }
   }
@@ -104,8 +106,11 @@ void ManifestReader::read_variables(const Node& service, Container& into) {
   const Node files = service.at("env_file");
   for (const Node& file : files.is_scalar() ? std::vector{files} : files.items()) {
     const std::string name = file.text() + file.at("path").text();
-    const std::optional<ConfigText> text =
-        name.empty() ? std::nullopt : given_.read(path_of(file, name));
+    std::optional<ConfigText> text;
+    for (const std::string_view ending : kEndingsOfExamples) {
+      const std::string path = text || name.empty() ? "" : path_of(file, name);
+      text = path.empty() ? text : given_.read(path + std::string(ending));
+    }
     if (!text && !name.empty()) {
       given_.note_unread(name, "this env_file is not in the given folder");
     }

@@ -35,6 +35,17 @@ bool are_twins(const Deployed& proxy, const Deployed& one, const Deployed& other
          names(proxy, one) && names(proxy, other);
 }
 
+/// The replicas of a service make the same calls, so a call that only `one` makes becomes a guess.
+void doubt_own_addresses(Deployed& one, const Deployed& twin) {
+  for (Mention& mention : one.mentions) {
+    if (mention.sort == Mention::Sort::kAddress &&
+        find_in(twin.mentions, mention.host, &Mention::host) == nullptr) {
+      mention.sort = Mention::Sort::kUnsure;
+      mention.evidence += ", which only a part of the replicas has";
+    }
+  }
+}
+
 std::string candidate_text(const Deployed& one) {
   const auto text = [](const std::optional<double>& value) {
     return value ? fmt::format("{}", *value) : "open";
@@ -55,6 +66,7 @@ void absorb(Deployed& kept, Deployed& other) {
   kept.aliases = joined(joined(std::move(kept.aliases), other.aliases),
                         {kept.name, std::exchange(other.name, "")});
   kept.mentions = joined(std::move(kept.mentions), other.mentions);
+  kept.has_service = kept.has_service || other.has_service;
   kept.entrances = joined(std::move(kept.entrances), other.entrances);
   kept.lacks_files = kept.lacks_files && (other.lacks_files || other.replicas == 0);
   kept.configuration.settings =
@@ -111,8 +123,10 @@ void join_twins(std::vector<Deployed>& all, std::vector<std::string>& notes) {
       first.cores = first.cores == twin.cores ? first.cores : std::nullopt;
       const std::string stem =
           stem_of(first.name) == stem_of(twin.name) ? stem_of(first.name) : first.name;
+      doubt_own_addresses(first, twin);
+      doubt_own_addresses(twin, first);
       notes.push_back(
-          fmt::format("{}: {} runs the program of {} behind one proxy, so it is a replica.",
+          fmt::format("{}: {} is in one pool with {} behind a proxy, so it is a replica.",
                       twin.named_at.origin,
                       twin.name,
                       first.name));

@@ -60,20 +60,23 @@ void ManifestReader::add_entrance(const Node& object,
   }
 }
 
-/// A canary of ingress-nginx takes its percentage from the Ingress with the same path.
+/// A canary of ingress-nginx takes its share from the Ingress with the same path.
 void ManifestReader::read_ingress(const Node& ingress, const Node& part) {
   const Node service =
       part.at("serviceName") ? part.at("serviceName") : at_path(part, "service.name");
   if (service) {
-    const Node canary =
-        at_path(ingress, "metadata.annotations").at("nginx.ingress.kubernetes.io/canary-weight");
-    const double percent =
-        std::min(parse_number<std::uint8_t>(canary.text()).value_or(50) + 0.0, 99.9);
+    const auto annotation = [&ingress](const std::string& name, std::uint16_t usual) -> double {
+      const Node all = at_path(ingress, "metadata.annotations");
+      return parse_number<std::uint16_t>(all.at("nginx.ingress.kubernetes.io/" + name).text())
+          .value_or(usual);
+    };
+    const double total = std::max(annotation("canary-weight-total", 100), 1.0);
+    const double share = std::min(annotation("canary-weight", 50) / total, 0.999);
     add_entrance(ingress,
                  service,
                  {.evidence = "the Ingress in " + origin_of(service.mark()),
                   .is_routed = true,
-                  .weight = percent / (100 - percent)});
+                  .weight = share / (1 - share)});
   }
   for_each_child(part, [&](const Node& child) { read_ingress(ingress, child); });
 }
@@ -117,9 +120,11 @@ void ManifestReader::read_front(const Node& service) {
     if (!selector.entries().empty() && is_in_space(service, deployed) &&
         std::ranges::all_of(selector.entries(), has)) {
       deployed.aliases.push_back(at_path(service, "metadata.name").text());
+      deployed.has_service = true;
       if (type == "LoadBalancer" || type == "NodePort") {
         deployed.entrances.push_back(
-            {.evidence = fmt::format("the {} in {}", type, origin_of(service.mark()))});
+            {.evidence = fmt::format("the {} in {}", type, origin_of(service.mark())),
+             .is_routed = type == "LoadBalancer"});
       }
     }
   }

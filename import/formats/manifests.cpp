@@ -112,7 +112,9 @@ void ManifestReader::note_other_kinds() {
   for (const Node& ingress : others_["Ingress"]) {
     const Node annotations = at_path(ingress, "metadata.annotations");
     for (const NodeEntry& one : annotations.entries()) {
-      if (const std::string name = one.key.substr(one.key.rfind('/') + 1); could_decide(name)) {
+      if (const std::string name = one.key.substr(one.key.rfind('/') + 1);
+          (could_decide(name) && !name.starts_with("canary-weight")) ||
+          is_among(name, "auth-url mirror-target canary-by-header")) {
         ignored_.insert("the annotation " + name);
       }
     }

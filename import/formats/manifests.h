@@ -43,10 +43,11 @@ struct Autoscaler {
 /// A way by which users reach a program.
 struct Entrance {
   std::string evidence{};  ///< "the Ingress in k8s.yaml:40"
-  bool is_routed = false;  ///< a proxy outside the manifests leads there; false: a published port
-  std::string port{};      ///< the published one; may be empty
-  double weight = 1;       ///< its share of the requests of a route
-  std::string timeout{};   ///< of the route; may be empty
+  bool is_routed =
+      false;              ///< a balancer outside the manifests leads there; false: a published port
+  std::string port{};     ///< the published one; may be empty
+  double weight = 1;      ///< its share of the requests of a route
+  std::string timeout{};  ///< of the route; may be empty
 };
 
 /// A service of Compose, or a Deployment or StatefulSet.
@@ -68,6 +69,7 @@ struct Deployed {
   std::vector<Entrance> entrances{};
   std::string label{};  ///< the place of a label that makes a proxy route to it; may be empty
   bool serves_only_files = false;
+  bool has_service = false;           ///< a Service of Kubernetes leads to it
   std::optional<Citation> threads{};  ///< the place has the requests that a replica serves at once
   /// The names that lead to only one of its servers, and so do not follow a failover.
   std::vector<std::string> member_names{};

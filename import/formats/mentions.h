@@ -16,6 +16,7 @@ struct Mention {
     kAddress,     ///< in a variable, the command or a file
     kBackground,  ///< the address of mail or telemetry, for which no user waits
     kForBrowser,  ///< an address that the program hands to the browser of a user
+    kUnsure,      ///< an address that only some servers of a pool have
     kAwaitedJob,  ///< it starts when the other program has ended
     kDependency,  ///< depends_on or links
     kOfCaller,    ///< an allowed origin or the target of a link, which it does not call

@@ -362,8 +362,9 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
   join_twins(deployed, notes);
   join_fronts(deployed, notes);
   const auto why_aside = [](const Deployed& one) -> std::string_view {
-    return one.is_optional                                           ? "only a profile starts it"
-           : is_telemetry(one.image) || one.name == "otel-collector" ? "no user waits for telemetry"
+    return one.is_optional ? "only a profile starts it"
+           : is_telemetry(one.image) || is_telemetry(one.name) || one.name == "otel-collector"
+               ? "no user waits for telemetry"
            : is_mail_catcher(one.image)                        ? "it only shows mail to developers"
            : is_load_tool(one.image) || is_load_tool(one.name) ? "it only tests the system"
            : is_console(one.image) || is_console(one.name) || one.is_tool ||

@@ -16,10 +16,8 @@ namespace napkin::traced {
 
 namespace {
 
-/// True for two programs with one image and different commands.
 bool is_other_task(const Deployed& one, const Deployed& other) {
-  return !(one.image + one.build).empty() && one.image == other.image && one.build == other.build &&
-         one.command != other.command;
+  return has_same_code(one, other) && one.command != other.command;
 }
 
 class PossibleCalls {
@@ -136,7 +134,7 @@ class PossibleCalls {
         if (const auto target = target_of(detour, all_[proxy], all_)) {
           add(proxy,
               *target,
-              detour.sort == Sort::kBefore   ? CallRole::kRequest
+              detour.sort <= Sort::kOptional ? CallRole::kRequest
               : detour.sort == Sort::kMirror ? CallRole::kBackground
                                              : CallRole::kFallback,
               detour.evidence);
@@ -171,8 +169,17 @@ class PossibleCalls {
                            std::ranges::count_if(holders->second, [&](std::size_t other) {
                              return other != callee && wired_[other].is_program();
                            }) > 1;
+    // Its own depends_on shows that a shared address is meant for this program too.
+    const bool is_confirmed = std::ranges::any_of(all_[caller].mentions, [&](const Mention& other) {
+      return other.sort == kDependency && !wired_[callee].is_program() &&
+             program_at(other.host) == callee;
+    });
+    // Not each request sends a job or an event, or waits for that.
+    const bool is_broker =
+        !wired_[callee].is_queue() && has_any_word(one.host, "queue broker jobs pubsub");
     const bool is_routed = !all_[caller].configuration.routes.empty();
-    if (one.sort == kRoute || (one.sort == kAddress && !is_shared && !is_routed)) {
+    if (one.sort == kRoute ||
+        (one.sort == kAddress && (!is_shared || is_confirmed) && !is_broker && !is_routed)) {
       add(caller, callee, CallRole::kRequest, one.evidence);
     } else if (one.sort == kBackground) {
       add(caller, callee, CallRole::kBackground, one.evidence);
@@ -234,6 +241,10 @@ class PossibleCalls {
 
 }  // namespace
 
+bool has_same_code(const Deployed& one, const Deployed& other) {
+  return !(one.image + one.build).empty() && one.image == other.image && one.build == other.build;
+}
+
 bool is_background_program(const Deployed& program, const std::vector<Deployed>& all) {
   const auto awaits_it = [&program](const Deployed& other) {
     return std::ranges::any_of(other.mentions, [&program](const Mention& one) {
@@ -243,9 +254,15 @@ bool is_background_program(const Deployed& program, const std::vector<Deployed>&
   const auto serves_its_code = [&program](const Deployed& other) {
     return program.entrances.empty() && !other.entrances.empty() && is_other_task(program, other);
   };
+  // Nothing can call a pod without a Service, unless the manifests leave these out.
+  const auto has_its_service = [](const Deployed& other) {
+    return other.product.empty() && other.has_service;
+  };
+  const bool is_unreachable = !program.has_service && program.entrances.empty() &&
+                              std::ranges::any_of(all, has_its_service);
   return program.product.empty() &&
          (names_worker(program.name, program.command) || std::ranges::any_of(all, awaits_it) ||
-          std::ranges::any_of(all, serves_its_code));
+          std::ranges::any_of(all, serves_its_code) || is_unreachable);
 }
 
 std::vector<Wired> possible_calls(const std::vector<Deployed>& all,

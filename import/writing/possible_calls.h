@@ -8,6 +8,9 @@
 
 namespace napkin::traced {
 
+/// True for two programs with one image.
+[[nodiscard]] bool has_same_code(const Deployed& one, const Deployed& other);
+
 /// True for a worker, a periodic task or a job.
 [[nodiscard]] bool is_background_program(const Deployed& program, const std::vector<Deployed>& all);
 

@@ -128,6 +128,15 @@ std::string SettingsWriter::route_lines(const Deployed& proxy,
     if (!leads_to(other, callee) || (&other == first && !product.empty())) {
       continue;
     }
+    if (!other.is_inner && !std::ranges::equal(other.detours,
+                                               main.detours,
+                                               {},
+                                               &ProxyRoute::Detour::label,
+                                               &ProxyRoute::Detour::label)) {
+      ignore(proxy.name,
+             "a route to " + callee.name + " with another auth_request, mirror or fallback",
+             other.origin);
+    }
     const SortedSettings sorted = sort_settings(table, other.settings);
     for (const ConfigSetting& one : joined(sorted.written, sorted.ignored)) {
       const ConfigSetting* const same = find_in(taken, one.name, &ConfigSetting::name);
@@ -139,7 +148,12 @@ std::string SettingsWriter::route_lines(const Deployed& proxy,
   if (product.empty()) {
     return "";
   }
-  return lines(proxy.name, product, main.settings) + server_lines(proxy.name, main, callee) +
+  std::vector<ConfigSetting> settings = main.settings;
+  if (product == "envoy" &&
+      std::ranges::any_of(main.servers, [](auto& one) { return one.weight != 1; })) {
+    settings.insert(settings.begin(), {"lb_policy", "ROUND_ROBIN", "the default of Envoy"});
+  }
+  return lines(proxy.name, product, settings) + server_lines(proxy.name, main, callee) +
          (main.lacks_checks
               ? line("check", "null", "the servers of " + main.origin + " have no check")
               : "");

@@ -2,6 +2,7 @@
 #include <cmath>
 #include <cstddef>
 #include <map>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -86,8 +87,13 @@ class SkeletonWriter {
       const bool is_shared = timed.size() > kRangesMax && count + 1 >= kRangesMax;
       if (count < kRangesMax) {
         parameter = names_.add(is_shared ? "other_cpu" : own_names_[timed[count]] + "_cpu");
-        lines +=
-            fmt::format("  {}: 1ms (100us to 30ms)  # guessed CPU time of a request\n", parameter);
+        // The usual guess would overload a container with a limit such as 2m.
+        const bool is_tiny = std::ranges::any_of(
+            std::span(timed).subspan(count, is_shared ? std::dynamic_extent : 1),
+            [this](std::size_t one) { return all_[one].cores && *all_[one].cores < 0.05; });
+        lines += fmt::format("  {}: {}  # guessed CPU time of a request\n",
+                             parameter,
+                             is_tiny ? "20us (10us to 30ms)" : "1ms (100us to 30ms)");
       }
       times_[timed[count]] = parameter;
     }
@@ -101,8 +107,8 @@ class SkeletonWriter {
       add_once(parameters, parameter);
     }
     if (!parameters.empty()) {
-      all.push_back(fmt::format("the CPU time of a request: 100us to 30ms, in {}",
-                                fmt::join(parameters, ", ")));
+      all.push_back(
+          fmt::format("the CPU time of a request: up to 30ms, in {}", fmt::join(parameters, ", ")));
     }
     all.emplace_back(
         "the requests: each makes each of these calls once, and none writes to a database");

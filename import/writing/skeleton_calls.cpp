@@ -114,10 +114,11 @@ std::string CallsWriter::call_keys(std::size_t caller, std::size_t callee) {
   if (main_route(deployed, system_.all[callee]) == nullptr || !is_program) {
     static_cast<void>(settings_.route_lines(deployed, "", system_.all[callee]));
     const std::string_view kind = kind_of(callee);
-    return address_of(callee) + (is_program || kind == "queue" ? ""
-                                 : kind == "cache"
-                                     ? ", not_found: [{call: " + system_.fronts[callee] + ".put}]"
-                                     : ", not_found: []");
+    return address_of(callee) +
+           (is_program || kind == "queue" ? ""
+            : kind == "cache"
+                ? ", not_found: [{call: " + system_.fronts[callee] + ".put, ignore_failure: true}]"
+                : ", not_found: []");
   }
   const auto [route, is_new] = routes_.try_emplace(callee);
   if (is_new) {
@@ -141,8 +142,11 @@ CallsWriter::Lines CallsWriter::call_lines(std::size_t caller, const Link& link)
   Lines call{with_reason("- {call: " + keys + "}", link.role, link.evidence)};
   for (const auto& [detour, target] : detours_of(caller, link.callee)) {
     const std::string other = call_keys(caller, target);
-    if (detour.sort == Sort::kBefore) {
-      before.push_back(with_reason("- {call: " + other + "}", CallRole::kRequest, detour.evidence));
+    if (detour.sort == Sort::kBefore || detour.sort == Sort::kOptional) {
+      before.push_back(with_reason(
+          "- {call: " + other + (detour.sort == Sort::kBefore ? "}" : ", ignore_failure: true}"),
+          CallRole::kRequest,
+          detour.evidence));
     } else if (detour.sort == Sort::kMirror) {
       before.push_back(with_reason("- {publish: " + other.substr(0, other.find(',')) + "}",
                                    CallRole::kBackground,

@@ -36,7 +36,8 @@ class Wiring {
     if (!has_entries()) {
       guess_entries();
     }
-    guess_callers();
+    guess_routes();
+    guess_callers_of_stores();
     follow_requests();
     add_background();
     note_unused();
@@ -114,6 +115,7 @@ class Wiring {
   void add_published_entries() {
     bool has_front_door = std::ranges::any_of(
         indices_, [this](std::size_t one) { return wired_[one].entry && is_front_door(one); });
+    std::vector<std::size_t> plain;  // entries that are no front door
     for (const std::size_t index : candidates()) {
       const Entrance* const port = find_in(all_[index].entrances, false, &Entrance::is_routed);
       const bool is_beside = has_front_door && !is_front_door(index);
@@ -123,6 +125,12 @@ class Wiring {
       }
       wired_[index].entry = {is_beside ? CallRole::kGuess : CallRole::kRequest, port->evidence};
       has_front_door = has_front_door || is_front_door(index);
+      if (!is_front_door(index)) {
+        plain.push_back(index);
+      }
+    }
+    for (const std::size_t index : plain.size() > 1 ? plain : std::vector<std::size_t>()) {
+      wired_[index].entry->role = CallRole::kGuess;
     }
   }
 
@@ -159,28 +167,57 @@ class Wiring {
     return last.size() == 1 ? std::optional(last.front()) : std::nullopt;
   }
 
-  /// Addresses are often in the code. So the last application is the likely caller of a program
-  /// that has neither a port nor a caller, and then of such a store, unless it has one of that
-  /// kind.
-  void guess_callers() {
+  /// Keeps an order of starting from hiding the guess.
+  void add_guess(std::size_t caller, std::size_t callee, const std::string& evidence) {
+    std::vector<Link>& links = wired_[caller].links;
+    std::erase_if(links, [callee](const Link& one) {
+      return one.callee == callee && one.role == CallRole::kStartOrder;
+    });
+    if (find_in(links, callee, &Link::callee) == nullptr) {
+      links.push_back({callee, CallRole::kGuess, evidence});
+    }
+  }
+
+  /// The routes of a front end or a gateway are often in its code.
+  void guess_routes() {
+    const auto door = std::ranges::find_if(indices_, [this](std::size_t one) {
+      return wired_[one].entry && !wired_[one].is_proxy && names_front_end(all_[one].name);
+    });
+    for (const std::size_t one :
+         door == indices_.end() ? std::vector<std::size_t>() : candidates()) {
+      if (!wired_[one].is_proxy && !within_reach().contains(one)) {
+        add_guess(*door, one, "nothing else could call it");
+      }
+    }
+  }
+
+  /// So is the address of a store. An application likely uses those of a worker with its code. The
+  /// last application is the likely caller of another store, unless it has one of that kind.
+  void guess_callers_of_stores() {
     const auto kind_of = [this](std::size_t one) {
       return wired_[one].is_program() ? std::string_view() : wired_[one].product->kind;
     };
-    for (const bool is_store : {false, true}) {
-      const std::optional<std::size_t> caller = last_application();
-      for (const std::size_t one : caller ? indices_ : std::vector<std::size_t>()) {
-        std::vector<Link>& links = wired_[*caller].links;
-        const bool has_alike = std::ranges::any_of(links, [&](const Link& link) {
-          return !kind_of(one).empty() && kind_of(link.callee) == kind_of(one);
-        });
-        const bool fits = is_store
-                              ? !serves_users(one) && !is_background_program(all_[one], all_)
-                              : serves_users(one) && all_[one].entrances.empty() &&
-                                    !wired_[one].is_proxy && names_front_end(all_[*caller].name);
-        if (fits && !has_alike && !is_known(one) && !wired_[one].entry &&
-            find_in(links, one, &Link::callee) == nullptr) {
-          links.push_back({one, CallRole::kGuess, "nothing else could call it"});
+    const auto is_store = [this](std::size_t one) {
+      return !serves_users(one) && !is_background_program(all_[one], all_);
+    };
+    const std::set<std::size_t> reached = within_reach();
+    for (const std::size_t caller : reached) {
+      for (const std::size_t worker : indices_) {
+        for (const Link& link : has_same_code(all_[caller], all_[worker]) ? wired_[worker].links
+                                                                          : std::vector<Link>()) {
+          if (blocks(link) && is_store(link.callee) && !reached.contains(link.callee)) {
+            add_guess(caller, link.callee, all_[worker].name + " has the same image, and uses it");
+          }
         }
+      }
+    }
+    const std::optional<std::size_t> caller = last_application();
+    for (const std::size_t one : caller ? indices_ : std::vector<std::size_t>()) {
+      const bool has_alike = std::ranges::any_of(wired_[*caller].links, [&](const Link& link) {
+        return !kind_of(one).empty() && kind_of(link.callee) == kind_of(one);
+      });
+      if (is_store(one) && !has_alike && !is_known(one) && !wired_[one].entry) {
+        add_guess(*caller, one, "nothing else could call it");
       }
     }
   }
@@ -245,6 +282,24 @@ class Wiring {
     return true;
   }
 
+  /// The first guess, unless its caller leads to a program that has the same guess and further
+  /// requests of its own. One call there serves both.
+  [[nodiscard]] auto next_guess(std::deque<std::pair<std::size_t, Link*>>& guessed) const {
+    const auto has_own_requests = [this](std::size_t index) {
+      return wired_[index].entry || std::ranges::any_of(wired_, [index](const Wired& one) {
+               const Link* const link = find_in(one.links, index, &Link::callee);
+               return one.is_proxy && link != nullptr && link->is_step;
+             });
+    };
+    const auto [caller, first] = guessed.front();
+    const auto better = std::ranges::find_if(guessed, [&](const auto& other) {
+      std::map<std::size_t, double> known;
+      return other.first != caller && other.second->callee == first->callee &&
+             has_own_requests(other.first) && calls_of(other.first, caller, known) > 0;
+    });
+    return better == guessed.end() ? guessed.begin() : better;
+  }
+
   /// All certain calls come before the next guess, and guesses near the users come first.
   void follow_requests() {
     std::deque<std::pair<std::size_t, Link*>> certain;
@@ -266,8 +321,9 @@ class Wiring {
     }
     while (!certain.empty() || !guessed.empty()) {
       auto& next = certain.empty() ? guessed : certain;
-      const auto [caller, link] = next.front();
-      next.pop_front();
+      const auto chosen = certain.empty() ? next_guess(guessed) : certain.begin();
+      const auto [caller, link] = *chosen;
+      next.erase(chosen);
       if (follow(caller, *link)) {
         reach(link->callee);
       }
@@ -304,15 +360,23 @@ class Wiring {
     }
   }
 
+  [[nodiscard]] bool is_consumer(std::size_t index) const {
+    return std::ranges::any_of(
+        wired_, [index](const Wired& one) { return find_in(one.consumers, index) != nullptr; });
+  }
+
   void note_unused() {
     for (const std::size_t index : indices_) {
       Wired& own = wired_[index];
-      const auto has_it = [index](const Wired& one) {
-        return find_in(one.consumers, index) != nullptr;
+      // The store of a worker needs no other caller, unless that worker gets no messages.
+      const auto is_fed_caller = [&](std::size_t other) {
+        const Link* const link = find_in(wired_[other].links, index, &Link::callee);
+        return link != nullptr && link->role == CallRole::kBackground &&
+               (reached_.contains(other) || is_consumer(other));
       };
-      own.lacks_caller = !reached_.contains(index) && !is_known(index) &&
-                         !is_background_program(all_[index], all_) &&
-                         std::ranges::none_of(wired_, has_it);
+      own.lacks_caller = !reached_.contains(index) &&
+                         std::ranges::none_of(indices_, is_fed_caller) &&
+                         !is_background_program(all_[index], all_) && !is_consumer(index);
       if (own.is_queue() && own.consumers.empty() && reached_.contains(index) && !own.entry) {
         notes_.push_back(fmt::format(
             "{}: each program with the address of {} publishes to it in the skeleton; move those "

@@ -90,8 +90,8 @@ std::vector<std::string> calls_text(const std::vector<Wired>& wired,
   }
   for (std::size_t index = 0; index < wired.size(); ++index) {
     if (wired[index].lacks_caller) {
-      lines.push_back(
-          fmt::format("the files show no caller of {}, so it gets no load", names[index]));
+      lines.push_back(fmt::format("the files show no request that reaches {}, so it gets no load",
+                                  names[index]));
     }
   }
   return lines;

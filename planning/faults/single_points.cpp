@@ -43,6 +43,14 @@ ComponentTrial try_component(const ScenarioPlan& plan,
     };
     trial.worst = harm(outage) >= harm(trial.worst) ? outage : trial.worst;
   }
+  // A loss cannot show among requests that fail anyway.
+  constexpr double kFailedMost = 0.25;
+  const auto fails = [](const OperationResult& one) {
+    return one.tally.error_ratio() > kFailedMost;
+  };
+  trial.fails_anyway =
+      !trial.is_single_point() && std::ranges::any_of(faults.healthy().operations, fails);
+  trial.worst.is_known = trial.worst.is_known && !trial.fails_anyway;
   trial.awaits_replacement = trial.peers == 0 && !trial.worst.is_lasting &&
                              trial.worst.length >= 1s && autoscaler_of(plan, name) != nullptr;
   if (!trial.is_single_point()) {

@@ -14,9 +14,10 @@ struct ComponentTrial {
   std::vector<std::string> addresses{};
   std::size_t peers = 0;  ///< other instances of the component that can take over
   Outage worst{};
-  std::size_t untried = 0;          ///< instances without a peer that were not killed
-  bool overloads = false;           ///< the others take over, but cannot carry the load
-  bool fails_if_silent = false;     ///< service returns only if the instance refuses connections
+  std::size_t untried = 0;       ///< instances without a peer that were not killed
+  bool overloads = false;        ///< the others take over, but cannot carry the load
+  bool fails_if_silent = false;  ///< service returns only if the instance refuses connections
+  bool fails_anyway = false;  ///< so many requests fail without a fault that the effect is unknown
   bool awaits_replacement = false;  ///< requests fail until an autoscaler has started another one
 
   [[nodiscard]] bool is_single_point() const {

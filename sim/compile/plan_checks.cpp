@@ -26,7 +26,7 @@ bool was_shortened(const ScenarioPlan& plan, const Mark& place) {
          });
 }
 
-/// A crashed process returns by itself, so it is not down until a later `restart`.
+/// A crashed process returns by itself, so it is not down until a later `restart`, or for a time.
 void warn_of_idle_restarts(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   std::set<std::string> restarted;
   for (const TimelineEntry& entry : plan.keys.timeline) {
@@ -37,12 +37,12 @@ void warn_of_idle_restarts(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   }
   for (const TimelineEntry& entry : plan.keys.timeline) {
     if (const NodeEntry* const crash = entry.node.find("crash");
-        crash != nullptr && restarted.contains(crash->value.text())) {
+        crash != nullptr && (restarted.contains(crash->value.text()) || entry.node.at("for"))) {
       diagnostics.warn(
           *crash,
-          fmt::format(
-              "after crash, {} returns by itself; to keep it down until its restart, write kill",
-              crash->value.text()),
+          fmt::format("after crash, {} returns by itself; to keep it down {}, write kill",
+                      crash->value.text(),
+                      entry.node.at("for") ? "for that time" : "until its restart"),
           NoticeCode::kUnjudged,
           "the outage of " + crash->value.text());
     }

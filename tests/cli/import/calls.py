@@ -119,6 +119,32 @@ class Roles(Calls):
         self.assertIn("worker may call web, but that would close a loop", said)
         self.assertEqual(self.value("components.jobs.consumers"), [{"call": "worker.request"}])
 
+    def test_a_gateway_gets_the_users_and_a_registry_no_request(self) -> None:
+        self.compose("""  orders: {image: a, ports: ["8081:80"], depends_on: [discovery-server]}
+  api-gateway: {image: b, ports: ["8080:8080"], depends_on: [discovery-server]}
+  discovery-server: {image: c, ports: ["8761:8761"]}
+  grafana-server: {build: grafana, ports: ["3030:3000"]}""")
+        self.assertEqual((self.entries(), self.guesses()), (["api_gateway"], ["api_gateway calls orders"]))
+
+    def test_a_pod_without_a_service_gets_no_requests(self) -> None:
+        sender = workload("sender", "image: b, env: [{name: WEB_HOST, value: web}]").partition("---")[0]
+        self.init({"k.yaml": workload("web", "image: a") + sender})
+        self.assertEqual((self.entries(), self.guesses()), (["web"], ["users call web"]))
+
+    def test_an_application_may_use_the_store_of_its_worker(self) -> None:
+        self.compose("""  web: {image: a, ports: ["80"], env_file: .env}
+  tasks: {image: a, command: celery worker, depends_on: [kv]}
+  kv: {image: redis}
+  db: {image: postgres}""", **{".env.example": "DB_HOST=db\n"})
+        self.assertEqual((self.guesses(), self.failing("db")), (["web calls kv"], 1))
+
+    def test_one_guess_serves_each_route_that_reaches_its_caller(self) -> None:
+        self.init({"compose.yaml": NGINX.replace("shop/app", "a, depends_on: [db], environment: {API_HOST: other}")
+                   .replace("shop/other", "b, depends_on: [db]") + "  db: {image: postgres}\n",
+                   "edge.conf": "server { location / { proxy_pass http://app; }\n"
+                                "location /a { proxy_pass http://other; } }\n"})
+        self.assertEqual((self.guesses(), self.failing("db")), (["other calls db"], 1))
+
     def test_labels_are_the_routes_of_traefik(self) -> None:
         self.compose("""  door: {image: traefik, ports: ["80:80"]}
   a: {image: a, labels: ["traefik.http.routers.a.rule=Host(`a`)"]}
@@ -151,6 +177,16 @@ class Answers(Calls):
         self.assertEqual(self.single_points(), ["web"])
         self.assertRegex(self.napkin("graph", "x.yaml"), r"requests fail for \d+s, until it is replaced")
         self.assertGreater(self.failing("web[0]"), 0.5)
+
+    def test_graph_judges_no_loss_among_requests_that_fail_anyway(self) -> None:
+        self.compose('  web: {image: a, ports: ["80"]}')
+        self.assertRegex(self.napkin("graph", "x.yaml", "--set", "web.on.request=[{fail: unavailable}]"),
+                         "could not be judged.* requests also fail without a fault")
+
+    def test_a_crash_cannot_last(self) -> None:
+        self.compose('  web: {image: a, ports: ["80"]}')
+        self.assertIn("to keep it down for that time, write kill",
+                      self.napkin("run", "x.yaml", "--set", "timeline=[{at: 9s, crash: web, for: 9s}]"))
 
     def test_graph_names_a_proxy_once(self) -> None:
         self.init({"compose.yaml": NGINX, "edge.conf": "server { location / { proxy_pass http://app; }\n"
@@ -205,6 +241,22 @@ class Proxies(Calls):
             self.assertAlmostEqual(busy[2] / (busy[1] + busy[2]), share, delta=0.05)
             self.assertEqual(self.failing("app[0]", "app[1]"), 0)
 
+    def test_a_drained_server_does_not_hold_a_backup_back(self) -> None:
+        said = self.init({"compose.yaml": HAPROXY.replace("shop/other", "b, environment: {DB_HOST: db}")
+                          + "  old: {image: c}\n  db: {image: postgres}\n",
+                          "edge.cfg": FRONT + "backend b\n server a app:80 check\n server b old:80 check weight 0\n"
+                                              " server c other:80 check backup\n"})
+        self.assertEqual(self.failing("app[0]"), 0)
+        self.assertIn("app calls db, as a guess (DB_HOST in compose.yaml:4, which only a part", said)
+
+    def test_a_canary_has_its_share_of_the_total(self) -> None:
+        notes = {"nginx.ingress.kubernetes.io/" + name: value for name, value in
+                 (("canary-weight", "100"), ("canary-weight-total", "1000"), ("auth-url", "http://login"))}
+        said = self.init({"k.yaml": workload("old", "image: a") + workload("next", "image: b") + ingress("old")
+                          + ingress("next").replace("name: door", "name: b, annotations: " + json.dumps(notes))})
+        self.assertEqual([one["share"] for one in self.value("components.users.requests")], ["90%", "10%"])
+        self.assertIn("Ignored in the manifests: the annotation auth-url.", said)
+
     def test_weights_divide_the_requests_of_a_route(self) -> None:
         rule = {"timeouts": {"request": "2s"},
                 "backendRefs": [{"name": "old", "weight": 99}, {"name": "next", "weight": 1}]}
@@ -216,12 +268,14 @@ class Proxies(Calls):
     def test_envoy_keeps_its_weights_and_mirrors(self) -> None:
         action = {"weighted_clusters": {"clusters": [{"name": "old", "weight": 9}, {"name": "next", "weight": 1}]},
                   "request_mirror_policies": [{"cluster": "copy"}]}
-        manager = {"route_config": {"virtual_hosts": [{"routes": [{"route": action}]}]}}
+        check = {"failure_mode_allow": True, "grpc_service": {"envoy_grpc": {"cluster_name": "login"}}}
+        manager = {"route_config": {"virtual_hosts": [{"routes": [{"route": action}]}]},
+                   "http_filters": [{"name": "envoy.filters.http.ext_authz", "typed_config": check}]}
         self.create(None, self.write("envoy.json", {"static_resources": {
             "listeners": [{"filter_chains": [{"filters": [{"typed_config": manager}]}]}],
             "clusters": [{"name": name, "hosts": [{"socket_address": {"address": name}}]}
-                         for name in ("old", "next", "copy")]}}))
-        self.assertEqual(self.failing("copy"), 0)
+                         for name in ("old", "next", "copy", "login")]}}))
+        self.assertEqual((self.failing("copy", "login"), self.guesses()), (0, []))
         self.assertAlmostEqual(self.failing("next"), 0.1, delta=0.04)  # four deviations of 1,000 requests
 
 

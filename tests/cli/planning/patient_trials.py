@@ -149,8 +149,8 @@ class Agreement(Case):
 
     def test_each_command_tries_a_silent_failure(self):
         self.assertIn("web, silent", self.plan(0, WEB, "--availability"))
-        self.assertIn("unless it is silent", self.plan(0, WEB, "--set=web.replicas=2", command="graph"))
-        self.assertNotIn("silent", self.plan(0, WEB, "--set=web.replicas=2", CHECKED, command="graph"))
+        self.assertIn("unless it dies", self.plan(0, WEB, "--set=web.replicas=2", command="graph"))
+        self.assertNotIn("unless it dies", self.plan(0, WEB, "--set=web.replicas=2", CHECKED, command="graph"))
 
     def test_doubt_buys_nothing(self):
         # 1,600 requests without a failure do not prove 0.1%.
