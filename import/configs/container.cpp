@@ -108,7 +108,9 @@ void read_mounts(Container& container, bool with_folders, GivenFiles& given) {
                            is_among(path.extension().string(), ".sh .js .sql") ||
                            target.ends_with("/Caddyfile") ||
                            (target.starts_with("/etc/nginx/") && !path.has_extension());
-    const bool is_content = target.starts_with("/usr/share/") || target.starts_with("/var/");
+    const bool is_content =
+        (target.starts_with("/usr/share/") && !target.ends_with(".conf.template")) ||
+        target.starts_with("/var/");
     if (!is_wanted || is_content || container.files.size() >= kFilesMax) {
       return;
     }

@@ -68,7 +68,7 @@ bool is_console(std::string_view image) {
                   "adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander "
                   "redisinsight kafka-ui kafdrop akhq kafka-manager cp-enterprise-control-center "
                   "barman pgbackrest pgbadger flower portainer portainer-ce kibana watchtower "
-                  "certbot acme-companion dozzle opensearch-dashboards");
+                  "certbot acme-companion dozzle autoheal opensearch-dashboards");
 }
 
 bool names_job(std::string_view name) {

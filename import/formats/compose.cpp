@@ -196,6 +196,7 @@ void ManifestReader::read_settings(const Node& service,
 void ManifestReader::read_network(const Node& service, Deployed& deployed) {
   deployed.aliases.push_back(service.at("container_name").text());
   deployed.aliases.push_back(service.at("hostname").text());
+  deployed.has_network = service.at("network_mode").text() != "none";
   const Node networks = service.at("networks");
   for (const NodeEntry& network : networks.entries()) {
     const Node aliases = network.value.at("aliases");
@@ -229,19 +230,24 @@ void ManifestReader::read_ports(const Node& service, Deployed& deployed) {
         {.evidence = (is_known ? "port " + port : "a port") + " in " + origin_of(one.mark()),
          .port = is_known ? port : ""});
   }
-  const auto read_label = [&deployed](const std::string& text, const Mark& mark) {
-    if ((text.starts_with("traefik.") && text.contains(".rule")) || text.starts_with("caddy") ||
-        text.starts_with("VIRTUAL_HOST")) {
-      deployed.label = "the label in " + origin_of(mark);
+  const auto read_label = [&](std::string_view name, std::string_view value, const Mark& mark) {
+    const bool is_rule = name.starts_with("traefik.") && name.ends_with(".rule");
+    if ((is_rule || name == "caddy" || name == "VIRTUAL_HOST") && !value.empty() &&
+        value != "null") {
+      deployed.label =
+          (name == "VIRTUAL_HOST" ? "VIRTUAL_HOST in " : "the label in ") + origin_of(mark);
     }
   };
   for (const Node& labels :
        {service.at("labels"), at_path(service, "deploy.labels"), service.at("environment")}) {
     for (const Node& one : labels.items()) {
-      read_label(one.text(), one.mark());
+      const std::string whole = with_variables(one);
+      std::string_view value = whole;
+      const std::string_view name = take_until(value, "=");
+      read_label(name, value, one.mark());
     }
     for (const NodeEntry& one : labels.entries()) {
-      read_label(one.key, one.mark);
+      read_label(one.key, with_variables(one.value), one.mark);
     }
   }
 }
@@ -251,7 +257,8 @@ void ManifestReader::add_labelled_routes() {
   Deployed* const proxy =
       find_in(deployed_, true, [](const Deployed& one) { return is_other_proxy(one.image); });
   for (Deployed& one : deployed_) {
-    if (one.label.empty() || &one == proxy) {
+    if (one.label.empty() || &one == proxy || names_worker(one.name, one.command) ||
+        names_job(one.name)) {
       continue;
     }
     if (proxy == nullptr) {

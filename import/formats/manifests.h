@@ -69,6 +69,7 @@ struct Deployed {
   std::vector<Entrance> entrances{};
   std::string label{};  ///< the place of a label that makes a proxy route to it; may be empty
   bool serves_only_files = false;
+  bool has_network = true;
   bool has_service = false;           ///< a Service of Kubernetes leads to it
   std::optional<Citation> threads{};  ///< the place has the requests that a replica serves at once
   /// The names that lead to only one of its servers, and so do not follow a failover.

@@ -52,7 +52,8 @@ Mention::Sort sort_of_variable(const std::string& name) {
   if (has("public external vite react vue")) {
     return Mention::Sort::kForBrowser;
   }
-  return has("smtp otel otlp jaeger zipkin tracing sentry statsd metrics logstash")
+  return has("smtp otel otlp jaeger zipkin tracing sentry statsd metrics logstash") ||
+                 is_among(name, "EMAIL_HOST EMAIL_SERVER MAIL_HOST MAIL_SERVER")
              ? Mention::Sort::kBackground
              : Mention::Sort::kAddress;
 }

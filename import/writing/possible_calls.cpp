@@ -16,10 +16,6 @@ namespace napkin::traced {
 
 namespace {
 
-bool is_other_task(const Deployed& one, const Deployed& other) {
-  return has_same_code(one, other) && one.command != other.command;
-}
-
 class PossibleCalls {
  public:
   PossibleCalls(const std::vector<Deployed>& all, std::vector<std::string>& notes)
@@ -107,6 +103,7 @@ class PossibleCalls {
           find_in(all_[index].entrances, mention.port, &Entrance::port) != nullptr &&
           !is_other_store(all_[index].image, all_[index].name) && wired_[index].is_program()) {
         wired_[index].entry = {.evidence = "browsers get its address by " + mention.evidence};
+        for_browsers_[{holder, index}] = &mention;
       }
     }
   }
@@ -143,6 +140,15 @@ class PossibleCalls {
     }
   }
 
+  /// True if the address for browsers is in the caller's own settings, and not in shared ones.
+  [[nodiscard]] bool sends_browsers(std::size_t caller, std::size_t callee) const {
+    const auto found = for_browsers_.find({caller, callee});
+    if (found == for_browsers_.end()) {
+      return false;
+    }
+    return holders_.at({found->second->evidence, found->second->host}).size() == 1;
+  }
+
   /// depends_on is all that many files have, so it is a guessed call unless something speaks
   /// against one.
   [[nodiscard]] bool may_call(std::size_t caller, std::size_t callee) const {
@@ -158,8 +164,8 @@ class PossibleCalls {
              (wired_[callee].is_program() || !knows_programs);
     }
     return !wired_[callee].is_program() ||
-           !(is_background_[callee] || is_other_task(one, other) || wired_[callee].is_proxy ||
-             wired_[callee].entry || (one.serves_only_files && !other.entrances.empty()));
+           !(is_background_[callee] || wired_[callee].is_proxy || sends_browsers(caller, callee) ||
+             (one.serves_only_files && !other.entrances.empty()));
   }
 
   void add_mention(std::size_t caller, std::size_t callee, const Mention& one) {
@@ -235,6 +241,7 @@ class PossibleCalls {
   std::vector<Wired> wired_;
   std::vector<bool> is_background_;
   std::map<std::string, std::size_t> indices_;  // by the name in the manifests
+  std::map<std::pair<std::size_t, std::size_t>, const Mention*> for_browsers_;  // by caller, callee
   // The programs that have an address, by its evidence and its host; without background programs.
   std::map<std::pair<std::string, std::string>, std::set<std::size_t>> holders_;
 };
@@ -252,7 +259,8 @@ bool is_background_program(const Deployed& program, const std::vector<Deployed>&
     });
   };
   const auto serves_its_code = [&program](const Deployed& other) {
-    return program.entrances.empty() && !other.entrances.empty() && is_other_task(program, other);
+    return program.entrances.empty() && !other.entrances.empty() && has_same_code(program, other) &&
+           program.command != other.command && !names(other, program);
   };
   // Nothing can call a pod without a Service, unless the manifests leave these out.
   const auto has_its_service = [](const Deployed& other) {
@@ -262,7 +270,7 @@ bool is_background_program(const Deployed& program, const std::vector<Deployed>&
                               std::ranges::any_of(all, has_its_service);
   return program.product.empty() &&
          (names_worker(program.name, program.command) || std::ranges::any_of(all, awaits_it) ||
-          std::ranges::any_of(all, serves_its_code) || is_unreachable);
+          std::ranges::any_of(all, serves_its_code) || is_unreachable || !program.has_network);
 }
 
 std::vector<Wired> possible_calls(const std::vector<Deployed>& all,

@@ -205,9 +205,16 @@ std::string SettingsWriter::pod_lines(const Deployed& deployed) {
 void SettingsWriter::add_notes(std::vector<std::string>& notes) const {
   notes.insert(notes.end(), differences_.begin(), differences_.end());
   for (const auto& [subject, names] : ignored_) {
-    notes.push_back(
+    std::vector<std::string> alike;  // programs often share one map of variables
+    for (const auto& [other, own] : ignored_) {
+      if (own == names) {
+        alike.push_back(other);
+      }
+    }
+    add_once(
+        notes,
         fmt::format("Settings of {} that could decide a result, and that the scenario lacks: {}.",
-                    subject,
+                    fmt::join(alike, ", "),
                     fmt::join(names, ", ")));
   }
   if (harmless_ > 0) {

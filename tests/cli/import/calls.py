@@ -145,6 +145,13 @@ class Roles(Calls):
                                 "location /a { proxy_pass http://other; } }\n"})
         self.assertEqual((self.guesses(), self.failing("db")), (["other calls db"], 1))
 
+    def test_a_door_may_call_a_program_with_its_own_image(self) -> None:
+        said = self.compose("""  rails: &all {image: a, command: serve, environment: {VIRTUAL_HOST: , POOL: 5}}
+  door: {<<: *all, command: proxy, ports: ["8080:80"], depends_on: [rails, base]}
+  base: {image: b, network_mode: none}""")
+        self.assertEqual((self.entries(), self.guesses()), (["door"], ["door calls rails"]))
+        self.assertIn("Settings of door, rails that could decide", said)
+
     def test_labels_are_the_routes_of_traefik(self) -> None:
         self.compose("""  door: {image: traefik, ports: ["80:80"]}
   a: {image: a, labels: ["traefik.http.routers.a.rule=Host(`a`)"]}

@@ -20,7 +20,7 @@
       workers:
         on:
           process: null
-          split: [{for_each: 10, steps: [{call: parts.publish, value: item}]}]
+          split: [{for_each: 10, at_once: 10, steps: [{call: parts.publish, value: item}]}]
           transcode:
             - {call: encoder.encode, timeout: 2s, on: {conflict: [{return: ok}]}}
             - {call: progress.add}
