@@ -26,9 +26,9 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/model/assumptions.h"
 #include "sim/model/topology.h"
 #include "sim/run/outsiders.h"
-#include "sim/scenario/input_basis.h"
 
 namespace napkin::cli {
 
@@ -148,7 +148,7 @@ std::string effect_text(const ComponentTrial& trial) {
 
 Table trials_table(const ScenarioPlan& plan, const std::vector<ComponentTrial>& trials) {
   Table table({{.heading = "killed", .width_min = 16}, {.heading = "afterwards", .width_min = 30}});
-  const std::vector<std::string> guesses = guessed_calls(plan.root);
+  const std::vector<std::string> guesses = doubts_of(plan).guessed_calls;
   for (const ComponentTrial& trial : trials) {
     const std::size_t more = trial.addresses.size() - 1;
     const std::string killed =
@@ -168,8 +168,7 @@ Table trials_table(const ScenarioPlan& plan, const std::vector<ComponentTrial>& 
 
 /// The rows about the calls and other facts that the scenario only guesses.
 std::string guess_rows(const ScenarioPlan& plan) {
-  const std::vector<std::string> guesses = guessed_calls(plan.root);
-  const std::string placeholders = unknown_facts_warning(plan.root);
+  const auto [placeholders, cpus, guesses] = doubts_of(plan);
   return (guesses.empty() ? ""
                           : name_row("Guessed",
                                      printable(fmt::format("whether {}", fmt::join(guesses, "; "))),
@@ -206,7 +205,7 @@ std::string summary(const ScenarioPlan& plan,
   const std::string table =
       trials_table(plan, trials)
           .render({.width = options.width, .indent = 2, .colour = options.colour});
-  const bool has_guesses = stop_reason.empty() && !guessed_calls(plan.root).empty();
+  const bool has_guesses = stop_reason.empty() && !doubts_of(plan).guessed_calls.empty();
   return answer(plan, trials, stop_reason, options) +
          (has_guesses ? "That rests on guessed calls.\n\n" : "\n") +
          (trials.empty() ? "" : table + "\n") + guess_rows(plan) +
@@ -246,7 +245,7 @@ reports::Json graph_json(const ScenarioPlan& plan,
       {"cycles",
        collected(topology.cycles,
                  [&name](const auto& cycle) { return Json(collected(cycle, name)); })},
-      {"guessed_calls", guessed_calls(plan.root)},
+      {"guessed_calls", doubts_of(plan).guessed_calls},
       {"incomplete_reason", stop_reason},
       {"load_share", load_share},
       {"trials", collected(trials, trial)},

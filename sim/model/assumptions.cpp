@@ -9,7 +9,7 @@ std::vector<DefaultInForce> defaults_of(const ScenarioPlan& plan) {
 }
 
 Doubts doubts_of(const ScenarioPlan& plan) {
-  return {unknown_facts_warning(plan.root), low_load_cpus(plan.root)};
+  return {unknown_facts_warning(plan.root), low_load_cpus(plan.root), guessed_calls(plan.root)};
 }
 
 }  // namespace napkin

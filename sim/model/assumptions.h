@@ -16,7 +16,8 @@ namespace napkin {
 /// The reasons to distrust a capacity.
 struct Doubts {
   std::string unknown_facts{};  ///< a warning without its last full stop; empty if all are known
-  std::vector<LowLoadCpu> low_load_cpus{};  ///< the busiest one first
+  std::vector<LowLoadCpu> low_load_cpus{};   ///< the busiest one first
+  std::vector<std::string> guessed_calls{};  ///< "web calls db"
 };
 
 [[nodiscard]] Doubts doubts_of(const ScenarioPlan& plan);

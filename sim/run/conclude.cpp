@@ -193,8 +193,7 @@ void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
 }
 
 /// A guess about a part that a fault has hit comes first.
-void doubt_guessed_calls(const ScenarioPlan& plan, RunResult& result) {
-  std::vector<std::string> guesses = guessed_calls(plan.root);
+void doubt_guessed_calls(std::vector<std::string> guesses, RunResult& result) {
   std::ranges::stable_partition(guesses, [&result](const std::string& guess) {
     return std::ranges::any_of(result.timeline, [&guess](const TimelineEvent& event) {
       return event.components.contains(guess.substr(guess.rfind(' ') + 1));
@@ -213,8 +212,8 @@ void doubt_guessed_calls(const ScenarioPlan& plan, RunResult& result) {
 /// Withholds a headroom that rests on placeholders or that a gap could undo, and qualifies one from
 /// a low utilisation.
 void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
-  doubt_guessed_calls(plan, result);
-  auto [unknown, cpus] = doubts_of(plan);
+  auto [unknown, cpus, guesses] = doubts_of(plan);
+  doubt_guessed_calls(std::move(guesses), result);
   const EvidenceKeys evidence = evidence_keys(plan);
   if (evidence.differs && unknown.empty()) {
     unknown = "The model has missed its evidence: " + *evidence.differs;

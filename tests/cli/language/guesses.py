@@ -172,14 +172,14 @@ def short_forms_mix_with_settings_bases_and_products():
         parts = explained(short, "--set", setting, "--set", "users.arrivals.times=2")["components"]
         assert parts["web"]["on"]["view"][0]["retry"]["retries"] == retries, setting
         assert (parts["users"]["arrivals"]["poisson"], parts["users"]["arrivals"]["times"]) == ("100/s", "2")
-    (folder / "base.yaml").write_text(as_text(system_with("components.front", "retry: {retries: 1, wait: 2s}")))
+    (folder / "base.yaml").write_text(as_text(system_with("components.front", "retry: {retries: 1, within: 2s}")))
     above = {"napkin": "1", "extends": "base.yaml", "components": {"front": {"retries": "4"}}}
-    assert explained(above)["components"]["front"]["retry"].items() >= {"retries": "4", "wait": "2s"}.items()
+    assert explained(above)["components"]["front"]["retry"].items() >= {"retries": "4", "within": "2s"}.items()
     # A parameter may have the long form, and a product has its own words.
     listed = system_with("components.front", 'to: "{calls}" ++ params: {calls: [web.view]}')
     assert explained(listed)["components"]["front"]["to"] == ["web.view"]
     explained(system_with("components.front", "like: haproxy, retries: 2"))
-    assert "retries: 2 is retry.retries: 2" in printed("explain", "s.yaml")
+    assert "retries: 2 is retry.retries: 2" in printed("explain", "s.yaml").replace('"', "")
 
 
 def each_error_has_a_hint():
