@@ -103,6 +103,22 @@ class Words(WithDesigns):
         self.assertEqual(text.count("A later id was smaller"), 1, text)
         self.assertEqual(text.count('The same flaw as in "Right answers"'), 6, text)
 
+    def test_the_same_flaw_says_if_it_needs_more(self):
+        # One of two servers gets twice the load, but may then be 100% busy instead of 80%.
+        text = " ".join(self.napkin("judge", "five_servers.yaml", "--set=web.replicas=2", "-j1").split())
+        self.assertIn("but this round needs 1.6 times as much", text)
+
+    def test_late_work_is_blamed_on_the_full_part(self):
+        hints = self.lost("gives_up", "peak", "--set=jobs.consumers[0].workers=1")["hints"]
+        self.assertRegex(hints[0], "a part is full.* jobs.workers is overloaded")
+
+    def test_no_hint_introduces_a_kind_that_the_design_has(self):
+        (self.folder / "counter.yaml").write_text(COUNTER % "{work: 1ms}", encoding="utf-8")
+        for kind, hint in ("lists", "The kind lists"), ("counters", "no hint that fits"):
+            question = LIKES.replace("title: A day,", f"title: A day, hints: [The kind {kind} would help.],")
+            (self.folder / "likes.yaml").write_text(question, encoding="utf-8")
+            self.assertIn(hint, self.lost("counter", "day")["hints"][0])
+
     def test_the_hints_name_the_missing_parts(self):
         hints = self.lost("second_step", "three_million", hints=20)["hints"]
         self.assertIn("with a balancer", hints[0])
