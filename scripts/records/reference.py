@@ -5,7 +5,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-import yaml
+import yaml  # type: ignore[import]
 
 from .job import ROOT, SCENARIOS, Job, RenewError, run
 from .options_page import options_page
@@ -62,8 +62,9 @@ def short_forms(rules: str) -> str:
         text = re.sub(r"\{(\w+)(:\w+)?\}", lambda variable: variable[1].upper(), str(form))
         return re.sub(r"\{(.+?)\}", lambda formula: f"({formula[1].upper()})", text).replace("|", " or ")
 
-    text = ("\n## Short forms\n\nThese are accepted too. `napkin explain` prints their long forms, and ends with a line for each. "
-            "An editor that checks\nthe schema knows only the long forms.\n\n| in | you may write | it means |\n|---|---|---|\n")
+    text = ("\n## Short forms\n\nThese are accepted too. `napkin explain` prints their long forms, and ends with a "
+            "line for each. An editor that checks\nthe schema knows only the long forms.\n\n"
+            "| in | you may write | it means |\n|---|---|---|\n")
     for rule in yaml.load(rules, yaml.BaseLoader):
         places = "any component" if rule["in"] == "*" else ", ".join(rule["in"].replace("*.", "").split())
         meaning = written(rule["write"])[1:-1]

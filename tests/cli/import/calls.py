@@ -70,7 +70,8 @@ class Roles(Calls):
         for host, is_local in (("api.payments.example.com", False), ("api.example.de", False), ("api.com", False),
                                ("api", True), ("api.shop", True), ("api.shop.svc.cluster.local", True),
                                ("api-0.api.shop", True), ("tasks.api", True)):
-            said = self.compose(f"""  shop: {{image: a, ports: ["80:80"], environment: {{PAY_URL: "https://{host}/v1"}}}}
+            said = self.compose(f"""\
+  shop: {{image: a, ports: ["80:80"], environment: {{PAY_URL: "https://{host}/v1"}}}}
   api: {{image: b, ports: ["81:80"]}}""")
             self.assertEqual(("shop calls api" in said, self.entries()), (is_local, ["shop"]), host)
 
@@ -226,9 +227,10 @@ class Proxies(Calls):
             self.assertEqual((edge["proxy_read_timeout"], edge["worker_processes"]), (timeout, 1))
 
     def test_a_backend_for_an_outage_gets_no_other_requests(self) -> None:
-        for rule in (" use_backend sorry if { nbsrv(b) eq 0 }\n", " acl down nbsrv(b) lt 1\n use_backend sorry if down\n"):
-            said = self.init({"compose.yaml": HAPROXY, "edge.cfg": FRONT + rule + "backend b\n server a app:80 check\n"
-                                                                   "backend sorry\n server s other:80 check\n"})
+        for rule in (" use_backend sorry if { nbsrv(b) eq 0 }\n",
+                     " acl down nbsrv(b) lt 1\n use_backend sorry if down\n"):
+            backends = "backend b\n server a app:80 check\nbackend sorry\n server s other:80 check\n"
+            said = self.init({"compose.yaml": HAPROXY, "edge.cfg": FRONT + rule + backends})
             self.assertEqual((self.failing("app"), self.failing("other")), (0, 0))
             self.assertIn("the delay of nbsrv", said)
 
