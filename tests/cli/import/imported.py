@@ -417,7 +417,7 @@ class Manifests(Case):
 
     def test_dependencies_become_calls_without_a_loop(self):
         self.skeleton("services: {a: {depends_on: [c, b]}, b: {depends_on: [c]}, c: {depends_on: [a, c]}}")
-        self.assertEqual(re.findall(r"call: (\w)\.", self.read("x.yaml")), ["a", "b", "c", "c"])
+        self.assertEqual(re.findall(r"call: (\w)\.", self.read("x.yaml")), ["a", "b", "c"])  # a guess counts once
 
     def test_series_of_two_namespaces_are_not_added(self):
         def answer(*series):

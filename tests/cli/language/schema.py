@@ -99,8 +99,8 @@ if refused < mutants / 2 or not files:
 shown = run("list", "kinds").stdout
 kinds = re.findall(r"^  (\w+)", shown, re.M)
 checked = 0
-COMMON_NAMES = {name for line in (source / "models/vocabulary.txt").read_text().splitlines() if line[:1] not in "#"
-                for name in line.split("|")[2].split()}
+ROWS = (source / "models/vocabulary.txt").read_text().partition("\nshort_forms:")[0].splitlines()
+COMMON_NAMES = {name for line in ROWS if line[:1] not in "#" for name in line.split("|")[2].split()}
 for number, kind in enumerate(kinds):
     keys = schema["definitions"][f"kind_{kind}"]["properties"].keys() - {"kind"}
     # Common names are tried alone, because two names of one key exclude each other.

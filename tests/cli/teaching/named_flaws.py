@@ -101,7 +101,7 @@ class Words(WithDesigns):
     def test_a_flaw_is_told_once(self):
         text = " ".join(self.napkin("judge", "uuids.yaml", "-j1").split())
         self.assertEqual(text.count("A later id was smaller"), 1, text)
-        self.assertEqual(text.count('The same flaw as in "Right answers"'), 6, text)
+        self.assertEqual(text.count('The same flaw as in "Right answers"'), 7, text)
 
     def test_the_same_flaw_says_if_it_needs_more(self):
         # One of two servers gets twice the load, but may then be 100% busy instead of 80%.

@@ -15,6 +15,7 @@
 #include "sim/base/units.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/scenario/variations.h"
+#include "sim/schema/vocabulary.h"
 #include "sim/yaml/loader.h"
 #include "tests/scenario_run.h"
 #include "tests/sim/compile/mutator_support.h"
@@ -96,6 +97,13 @@ bool differs_in_case(const Mutant& mutant) {
          lower_case(mutant.key) == lower_case(name_before(mutant));
 }
 
+/// True if the damage happens to give an accepted name of the key, such as `call` for `calls`.
+bool is_common_name(const Mutant& mutant) {
+  return std::ranges::any_of(vocabulary(), [&mutant](const Term& term) {
+    return term.key == name_before(mutant) && is_among(mutant.key, term.common_names);
+  });
+}
+
 /// True if the scenario says that the damaged setting of a product has no effect.
 bool is_ignored_aloud(const Mutant& mutant, const ScenarioPlan& plan) {
   return std::ranges::any_of(plan.warnings, [&mutant](const Diagnostic& one) {
@@ -160,6 +168,9 @@ std::string reason_to_accept(const Mutant& mutant, bool extends) {
   }
   if (mutant.damage == Damage::kRenamed && differs_in_case(mutant)) {
     return "a setting of a product in another case";
+  }
+  if (mutant.damage == Damage::kRenamed && is_common_name(mutant)) {
+    return "a common name of the same key";
   }
   if (mutant.damage == Damage::kRenamed) {
     const bool is_percentile = mutant.key.find_first_not_of("p0123456789") == std::string::npos;
