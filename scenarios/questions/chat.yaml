@@ -173,6 +173,7 @@ edition_2:
   #   It reaches the online members           | bad_network | WebSockets without receipts
   #   Also those who had no signal            | no_signal   | Takes a member without a connection for offline
   #   Also after the loss of a server         | parts       | One copy confirms a message
+  #   Also after a long outage                | away        | Inboxes, which a phone reads only when it connects
   #   Repeats are rare                        | day         | Each message is pushed three times
   #   Also while members are offline          | offline     | Delivers in any order, until all members have the message
   #   The history has a message after 3 s     | answers     | A cache keeps a history for a minute
@@ -261,7 +262,7 @@ edition_2:
     not_kept:
       of: [failed(stays_in_history)]
       says: A message for offline members was not in the history.
-      hints: ["Store each message, whoever is online, and without waiting for its delivery."]
+      hints: ["Store each message even if no member is online, and do not wait for its delivery first."]
     endless_delivery:
       {of: [rate(phones.deliver)], rounds: [offline], says: &repeats Phones got the same messages too often., hints: *only_online}
     repeats:
@@ -285,6 +286,15 @@ edition_2:
       hints:
         - A phone without a signal looks like one that is offline, but it still expects its messages.
         - While status.read lists a member, a delivery without a receipt must fail, so that the queue repeats it.
+    left_in_inbox:
+      of: [missing_answers(all_shown)]
+      rounds: [away]
+      with: [push_service]
+      teaches: [queue]
+      says: A phone that stayed connected missed a confirmed message, because no queue repeated the push after the outage.
+      hints:
+        - An inbox helps only when its phone connects again. For a phone that stays connected, the push must be repeated.
+        - Put the message into a queue before the reply. Its consumer pushes to the online members until it has their receipts.
     late_message: {of: [missing_answers(all_shown)], says: *not_shown}
     wrong_message: {of: [wrong_answers(all_shown)], says: A phone did not show the messages of its group.}
     history_in_disorder:

@@ -119,7 +119,8 @@ edition_2:
   # A ledger has no shards, so the books of the story fit on one disk.
   real: {bytes: 200B, keys: 10k, zipf: 0, data: {of: pay, items: 18.25G, keys: 10k}}
   kinds:
-    ledger: {sets: {work: {exponential: 200us}}}    # a replica must apply all bookings on one core
+    # A replica must apply all bookings on one core, and a design may send each twice: at once, and from its queue.
+    ledger: {sets: {work: {exponential: 100us}}}
   params:
     times: 10
     early_buyers: 1
@@ -255,7 +256,9 @@ edition_2:
       of: [missing_answers(charges_booked)]
       says: The bank charged a buyer who then left, and the seller never got the payment.
       hints:
-        - A payment can fail between the bank and the books. Without its buyer, only a record from before the charge can finish it.
+        - >-
+          A payment can fail between the bank and the books. To finish it without its buyer, you need a record from before
+          the charge, and a worker that comes back to this record. A row that nobody reads again is not enough.
         - Put the payment into a queue before you call the bank. Its consumer must go on trying for as long as an outage lasts.
         - The consumer calls the bank with the same key, so nobody is charged twice. After an ok, it credits the seller.
     uncovered_payment:

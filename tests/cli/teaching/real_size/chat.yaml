@@ -109,7 +109,7 @@
   verdict: missed
   search: false
   says: not in the history
-  hint: whoever is online
+  hint: even if no member is online
   change:
     components:
       outbox: {consumers: [{call: fan_out.spread, workers: 800, in_order: false, attempts: 4000}]}
@@ -167,6 +167,48 @@
             - *online
             - {for_each_of: online.missing, steps: [{publish: vendor.notify, user: item}]}
             - {for_each_of: online, at_once: 3, steps: *push}
+- about: Inboxes, which a phone reads only when it connects
+  round: away
+  verdict: missed
+  search: false
+  says: no queue repeated the push
+  hint: respond .* before sockets.push
+  change:
+    components:
+      outbox: null
+      fan_out: null
+      inbox: &inbox {kind: lists, shards: 36, replicas: 3, replication: semi_sync, cores: 1}
+      sockets: &with_sync {on_connect: chat.sync}
+      chat:
+        on:
+          send:
+            - {call: messages.put}
+            - *members
+            - &fill {for_each_of: members, at_once: 3, steps: [{call: inbox.add, key: item}]}
+            - {respond: ok}
+            - for_each_of: members
+              at_once: 3
+              steps:
+                - steps: &push_and_remove [{steps: *push}, {call: inbox.remove, key: item}]
+                  retry: {retries: 8, base: 200ms, cap: 1s}
+                  ignore_failure: true
+          sync: &sync
+            - {call: inbox.newest, key: user, as: waiting}
+            - for_each_of: waiting
+              steps:
+                - {call: sockets.push, value: item}
+                - {call: phones.receipt, value: item}
+                - {call: inbox.remove, key: user, value: item}
+- about: The same inboxes, and a queue that repeats the push
+  round: all
+  verdict: met
+  change:
+    components:
+      inbox: *inbox
+      sockets: *with_sync
+      chat: {on: {send: [{call: messages.put}, *members, *fill, {call: outbox.publish}], sync: *sync}}
+      outbox: {consumers: [{call: fan_out.spread, workers: 800, in_order: false, attempts: 4000}]}
+      fan_out: {replicas: 6, on: {spread: [*members, *online, {for_each_of: online, at_once: 3, steps: *push_and_remove}]}}
 - about: The largest machines for the history
   round: budget
   verdict: missed

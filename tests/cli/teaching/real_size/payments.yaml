@@ -127,6 +127,25 @@
             - {wait: 1s}
             - {call: orders.read, key: value, as: state}
             - branch: [{when: state == 2, steps: []}, {steps: [*again, *post, *done]}]
+- about: A table of the pending payments, which nobody reads again
+  round: no_return
+  verdict: missed
+  search: false
+  says: never got the payment
+  hint: worker that comes back to this record
+  change:
+    components:
+      orders: &orders {kind: sql, shards: 3, replicas: 2, replication: semi_sync, cores: 4}
+      pending: null
+      shop: {on: {settle: null, pay: [&open {call: orders.write, key: value, value: 1}, *charge, *post]}}
+- about: The same table, and a queue whose consumer charges and books each payment again
+  round: all
+  verdict: met
+  change:
+    components:
+      orders: *orders
+      books: {replication: semi_sync, cores: 4}
+      shop: {replicas: 6, on: {pay: [*open, {call: pending.publish}, *charge, *post]}}
 - about: The largest machines everywhere
   round: budget
   verdict: missed
