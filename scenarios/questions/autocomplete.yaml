@@ -118,14 +118,14 @@ components:
     holds: *queries
     on:
       new_query_shown:
-        - branch: [{when: "{news} == 0", steps: [{return: ok}]}, {steps: []}]
-        - {call: queries.whole, as: query}
-        - {call: queries.prefix, value: 10, as: letters}
-        - {call: design.suggest, key: letters, ignore_failure: true}        # a cache now has the old list
-        - {for_each: 100, at_once: 4, steps: [{call: design.search, key: query, retry: "{retry}"}]}
-        - {wait: "{patience}"}
+        - &if_news {branch: [{when: "{news} == 0", steps: [{return: ok}]}, {steps: []}]}
+        - &query {call: queries.whole, as: query}
+        - &letters {call: queries.prefix, value: 10, as: letters}
+        - &old_list {call: design.suggest, key: letters, ignore_failure: true}        # a cache now has the old list
+        - &searches {for_each: 100, at_once: 4, steps: [{call: design.search, key: query, retry: "{retry}"}]}
+        - &patience {wait: "{patience}"}
         - repeat: 5                                 # these reach several servers
-          steps:
+          steps: &look
             - {call: design.suggest, key: letters, as: found, retry: "{retry}", not_found: [{fail: unavailable}]}
             - {set: {shown: 0}}
             - {for_each_of: found, steps: [{branch: [{when: item == query, steps: [{set: {shown: 1}}]}, {steps: []}]}]}
@@ -183,15 +183,37 @@ start: autocomplete/start.yaml
 reference: autocomplete/real.yaml
 
 edition_2:
+  params: {watch: 0s}                               # the time in which the crowd goes on asking for its query
+  components:
+    crowd:
+      timeout: "{patience + watch + 4.5s}"
+      on:
+        new_query_shown:
+          - *if_news
+          - *query
+          - *letters
+          - *old_list
+          - *searches
+          - *patience
+          - {repeat: 5, steps: *look}
+          - set: {until: "now + {watch}"}
+          - {repeat: 1000, while: now < until, steps: [{wait: 20ms}, {steps: *look}]}
   # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
   #   Each letter of each search asks for suggestions  | peak    | One trie, and no cache
   #   They are the five most frequent searches         | answers | Each request gets the same list
   #   Suggestions and searches are fast                | day     | Each request waits for further letters
   #   Some beginnings are far more popular than others | hot_key | Many shards, and no cache
   #   A new query is suggested after 6 s               | news    | The cache keeps a list for an hour
+  #   And from then on                                 | news    | One request in a hundred gets last week's list
   #   It is not forgotten in a power cut               | power   | Each server has a trie in its memory
   rounds:
     hot_key: {teaches: [cache]}
+    news:
+      about: >-
+        A request of new_query_shown searches 100 times for a new query. It fails unless the query is suggested 6 s later,
+        and in each reply of the next 4 s.
+      params: {watch: 4s}
+      run: {duration: 15s}
     away: {params: {news: 0}, expect: "{right}"}    # a tester takes the place of a checker
   checks:
     no_reply:

@@ -83,6 +83,7 @@ reference: flash_sale/reference.yaml
 edition_2:
   story: |
     A shop sells 20 equally popular articles, with 1,000 pieces of each. At the start of the sale, 100,000 buyers come within 2 s. No piece is sold twice, and no buyer hears "sold out" while pieces are left. Each buyer can look up a confirmed order after 3 s, or after 10 s if a server fails. There are 1,500 look-ups a second.
+    If a request fails, its piece may count as sold. Returning such pieces to the stock is not your task.
     While nothing fails, each buyer and each look-up gets a reply within 150 ms. An order needs 2 ms of a database, and a counter needs 50 us.
   scale: >-
     State the real fleet for this story. The peak and the growth simulate the whole sale on it. The other rounds sell one
@@ -115,7 +116,8 @@ edition_2:
   #   100,000 buyers come within 2 s                | peak    | With the whole stock on one core
   #   No piece is sold twice                        | answers | With a stock in each server
   #   Not after the loss of a server                | parts   | With an asynchronous copy of the stock
-  #   Nobody hears "sold out" while pieces are left | away    | flawed/error_is_sold_out.yaml
+  #   Nobody hears "sold out" while pieces are left | answers | Takes a piece to reserve it, and another to sell it
+  #   Not during an outage                          | away    | flawed/error_is_sold_out.yaml
   #   An order can be looked up after 3 s           | peak    | Too few workers store the orders
   #   Each reply comes within 150 ms                | peak    | Without its queue, and with the largest database of the budget
   rounds:
@@ -177,7 +179,14 @@ edition_2:
         - Each buyer needs a service and the stock, so both need cores for the whole rush. Shards share the articles.
         - &workers Too few workers of the queue are late. Too many leave the store no time for the look-ups.
     oversold: {of: [false_answers(stock_kept)], says: More pieces were sold than the shop had.}
-    undersold: {of: [wrong_answers(stock_kept)], says: A buyer heard "sold out" while pieces were left.}
+    leaked_pieces:
+      of: [missing_answers(stock_kept)]
+      rounds: [answers]
+      says: &undersold A buyer heard "sold out" while pieces were left.
+      hints:
+        - Each piece must reach a buyer. All servers share a stock that starts at 1,000, and each sale takes one piece from it.
+        - "The kind counters has the operation take, which fails with conflict at 0. Call it with key: user."
+    undersold: {of: [wrong_answers(stock_kept)], says: *undersold}
     order_not_stored:
       of: &orders [wrong_answers(orders_kept)]
       rounds: [answers]

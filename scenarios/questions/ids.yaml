@@ -4,7 +4,7 @@ name: Unique ids
 about: Give out numbers that never repeat, and that grow with time.
 
 story: |
-  Other services ask you for 10,000 ids a second, to number their posts and orders. An id is a number of 64 bits, and no id is ever given out twice. Ids sort by time: an id is larger than each one that was given out 20 ms earlier. Gaps do not matter.
+  Other services ask you for 10,000 ids a second, to number their posts and orders. An id is a number of 64 bits, which must last for ten years. No id is ever given out twice. Ids sort by time: an id is larger than each one that was given out 20 ms earlier. Gaps do not matter.
   99% of the requests take less than 30 ms. The clocks of the servers agree, but now and then one is set back. The order may suffer while that clock is behind, but nothing else.
 
 estimates:
@@ -106,11 +106,31 @@ edition_2:
       arrivals: {every: {mixture: {laws: [0s, 100ms], weights: [4, 1]}}, times: "{together}"}
       calls: design.new_id
     never_twice: {writes: [services.new_id, twins.new_id]}
+    surveyor:                                       # its request fails only if the ids grow too fast, ten times in a row
+      kind: clients
+      belongs_to: test
+      arrivals: {constant: "{1/s * together}"}
+      calls: surveyor.ids_fit
+      timeout: 1min
+      on:
+        ids_fit:
+          - set: {began: now}
+          - {call: design.new_id, as: id, otherwise: [{return: ok}]}
+          - repeat: 10
+            steps:
+              - set: {earlier: id, since: began}
+              - {wait: 100ms}
+              - set: {began: now}
+              - {call: design.new_id, as: id, otherwise: [{return: ok}]}
+              # 2^64 in ten years are 58.5M in a millisecond.
+              - branch: [{when: id - earlier <= (now - since) / 1ms * 58.5M, steps: [{return: ok}]}, {steps: []}]
+          - {fail: unavailable}
   # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
   #   10,000 ids a second                  | peak    | Two cores for all requests
   #   No id is given out twice             | answers | Each server counts for itself
   #   Not after the loss of a server       | parts   | One counter, whose replica lags
   #   Not in ten years                     | years   | flawed/time_and_random.yaml
+  #   64 bits last for ten years           | years   | Microseconds, and 22 bits for a shared count
   #   Ids sort by time                     | answers | Random ids
   #   Requests are fast                    | day     | Each request sleeps, so that the next id is larger
   #   They succeed while a clock is behind | clock   | The same without the balancer's retry
@@ -124,11 +144,13 @@ edition_2:
       expect: [error_rate(new_id) < 1%, "{fast}", wrong_answers(never_twice) == 0, "failed(ids_grow, after 7500ms) == 0"]
     years:
       title: After ten years
-      about: Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice.
+      about: >-
+        Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice, and the
+        ids grow slowly enough for 64 bits.
       years: true
       params: {together: 1}
       ids: "{10k * 86400 * 3650}"
-      expect: [wrong_answers(never_twice) == 0]
+      expect: [wrong_answers(never_twice) == 0, failed(ids_fit) == 0]
       hints:
         - Random bits or a fine clock make a repeat rare, but among trillions of ids, rare things happen often.
         - Put the number of the server and a count behind the time, as the kind snowflake does.
@@ -167,3 +189,9 @@ edition_2:
       says: &twice An id was given out twice.
       hints: ["Two requests can arrive at the same time, at one server or at two. Their ids must still differ.", *growing, *kinds]
     repeat: {of: [repeated_answers(never_twice)], says: *twice}
+    too_wide:
+      of: [failed(ids_fit)]
+      says: The ids grew so fast that 64 bits would not last for ten years.
+      hints:
+        - A finer clock needs more bits. Ten years need 39 bits in milliseconds, and 49 in microseconds.
+        - The time, the number of the server and the count must together fit into 64 bits.

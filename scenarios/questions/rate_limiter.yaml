@@ -77,7 +77,7 @@ edition_2:
   story: |
     An API has 10M active users, who make 100 requests a day each. A user may make 10 requests at once, and 10 more in each further second. The gateways ask your limiter before each request.
     In addition, 125 faulty scripts flood the API with 40 requests a second each.
-    A user below the limit never gets rate_limited, not even during an outage. Requests may then fail, or pass beyond the limit. 99% of the decisions take less than 30 ms. The state of a user needs 32 bytes.
+    A user below the limit never gets rate_limited, not even during an outage. Requests may then fail, or pass beyond the limit. 99% of the decisions take less than 30 ms. Assume that the state of a user needs 32 bytes with any algorithm.
   real: {bytes: 32B, keys: 10M, zipf: 0}
   params: {times: 25}
   kinds:                                            # an assumption: a short script in a memory store

@@ -88,3 +88,18 @@
       popular: null
       api: {on: {suggest: [{call: tries.suggest, as: found}, {return: ok, value: found}]}}
       tries: {shards: 1, cores: 16}
+- about: One request in a hundred gets last week's list
+  round: news
+  verdict: missed
+  search: false
+  says: new_query_shown
+  hint: once a week
+  change:
+    components:
+      weekly: {kind: suggestions, replicas: 2}
+      api:
+        on:
+          suggest:
+            - branch:
+                - {share: 1%, steps: [{call: weekly.suggest, as: old}, {return: ok, value: old}]}
+                - {share: 99%, steps: [{call: popular.get, as: found}, {return: ok, value: found}]}

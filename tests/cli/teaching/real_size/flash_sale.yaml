@@ -59,3 +59,10 @@
   says: orders_kept
   hint: workers
   change: {components: {sold: {consumers: [{call: orders.write, workers: 24, in_order: false, attempts: 4000}]}}}
+- about: Takes a piece to reserve it, and another to sell it
+  round: answers
+  verdict: missed
+  search: false
+  says: while pieces were left
+  hint: each sale takes one piece
+  change: {components: {shop: {on: {buy: [*take, *take, {call: sold.publish}]}}}}

@@ -72,3 +72,26 @@
   says: api.cores would be
   hint: api.cores needs
   change: {components: {api: {replicas: 2, cores: 1}}}
+- about: Microseconds, and 22 bits for a shared count
+  round: years
+  verdict: missed
+  search: false
+  says: 64 bits would not last
+  hint: finer clock needs more bits
+  change:
+    components:
+      api:
+        holds: null
+        on: {new_id: [&count {call: numbers.next, as: count}, {return: ok, value: now / 1us * 4194304 + count}]}
+      numbers: &counter {kind: tickets, replicas: 2, replication: semi_sync, cores: 2}
+- about: Milliseconds, and 25 bits for a shared count, just fit
+  round: years
+  verdict: met
+  change:
+    components:
+      api: {holds: null, on: {new_id: [*count, {return: ok, value: now / 1ms * 33554432 + count}]}}
+      numbers: *counter
+- about: Random ids have no order, but they fit
+  round: years
+  verdict: met
+  change: {components: {api: {holds: {numbers: {kind: uuids}}}}}
