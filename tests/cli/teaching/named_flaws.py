@@ -209,6 +209,24 @@ class Outages(WithDesigns):
         for edition in "", "edition_2: {}", "edition_2: {rounds: {away: null}}":
             self.assertEqual(self.names_of_rounds(LIKES + edition, careless), without, edition)
 
+    def mistake_of(self, *options):
+        done = subprocess.run([NAPKIN, "judge", "counter.yaml", *options], cwd=self.folder, capture_output=True,
+                              encoding="utf-8", timeout=300, check=False)
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+        return done.stderr
+
+    def test_a_question_of_a_teacher_gets_nothing_from_the_questions_in_the_program(self):
+        """These change with each release, so it can extend only a copy."""
+        (self.folder / "counter.yaml").write_text(COUNTER % "{call: likes.add}", encoding="utf-8")
+        (self.folder / "likes.yaml").write_text("napkin: 1\nextends: questions/chat.yaml\nedition_2: {}", "utf-8")
+        self.assertIn('there is no file "questions/chat.yaml"', self.mistake_of())
+
+        (self.folder / "questions").mkdir()
+        (self.folder / "questions/chat.yaml").write_text(LIKES + "edition_2: {}", encoding="utf-8")
+        self.assertEqual([one["name"] for one in self.rounds("counter")], ["day", "budget"])
+        for kind in "inboxes", "presence", "mobile_push":
+            self.assertRegex(self.mistake_of(f"--set=components.more={{kind: {kind}}}"), f"allow.*{kind}|{kind}.*allow")
+
 
 def follow(hint, design):
     """Edits the design as a hint says, and knows nothing else of the verdict."""
