@@ -177,7 +177,7 @@
     components:
       outbox: null
       fan_out: null
-      inbox: &inbox {kind: lists, shards: 36, replicas: 3, replication: semi_sync, cores: 1}
+      inbox: &inbox {kind: lists, shards: 44, replicas: 3, replication: semi_sync, cores: 1}
       sockets: &with_sync {on_connect: chat.sync}
       chat:
         on:
