@@ -158,6 +158,11 @@ export class Editor {
     this.view.dispatch({selection: {anchor, head}, effects: EditorView.scrollIntoView(anchor, {y: 'start'})});
   }
 
+  /** Leaves the cursor where it is. */
+  scrollTo(position: number): void {
+    this.view.dispatch({effects: EditorView.scrollIntoView(position, {yMargin: 60})});
+  }
+
   mark(mistakes: Mistake[]): void {
     const {state} = this.view;
     this.view.dispatch(setDiagnostics(state, mistakes.map(mistake => ({

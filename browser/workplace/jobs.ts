@@ -5,6 +5,10 @@ import {byId} from './text.ts';
 
 export type Tone = 'met' | 'missed' | 'open' | 'faint';
 
+export const BAD_INPUT = 2;
+/** The headline of a run that has begun, and then met a mistake. */
+export const STOPPED_BY_MISTAKE: [string, Tone] = ['Stopped by a mistake', 'missed'];
+
 /** The words for the exit statuses of `napkin check`. */
 export function verdictOf(status: number): [string, Tone] {
   const known: [string, Tone][] = [['Met', 'met'], ['Missed', 'missed'], ['Not run', 'missed'],

@@ -8,8 +8,9 @@ import {eventEdit, settingEdit} from './edits.ts';
 import type {Edit} from './edits.ts';
 import {FAULTS} from './faults.ts';
 import type {Event} from './faults.ts';
-import {verdictOf} from './jobs.ts';
+import {BAD_INPUT, STOPPED_BY_MISTAKE, verdictOf} from './jobs.ts';
 import type {Tone} from './jobs.ts';
+import {mistakesIn} from './mistakes.ts';
 import type {Parts} from './parts.ts';
 import {dataOf} from './place.ts';
 import type {Outcome} from './program.ts';
@@ -33,7 +34,6 @@ const PAUSE_MILLISECONDS = 500;
 const LIVE_SECONDS_MAX = 10;
 /** A few seconds of work. The beginning of a longer run plays while the whole is simulated. */
 const PREVIEW_EVENTS = '600k';
-const BAD_INPUT = 2;
 const INCONCLUSIVE = 3;
 /** A run goes on for this time after a clicked event, or for 40% of its length if that is less. */
 const AFTERMATH_SECONDS = 10;
@@ -45,6 +45,9 @@ function resultIn({files}: Outcome): Result | undefined {
   const results = Object.entries(files).filter(([path]) => path.endsWith('result.json'));
   return results.length === 1 ? JSON.parse(results[0][1]) as Result : undefined;
 }
+
+const reasonOf = (refusal: Outcome) =>
+  refusal.reason ?? mistakesIn(refusal).at(0)?.message ?? printed(refusal.errors).textContent;
 
 export class Judge {
   /** Called when the text in the editor has got its exit status. `refusal` is the reason why a lesson rejects it. */
@@ -116,7 +119,8 @@ export class Judge {
     const result = resultIn(outcome);
     const judgesNothing = outcome.status === 0 && result?.expectations.length === 0 && result.claims.length === 0;
     const isOverloaded = !hasObjectives && outcome.status === INCONCLUSIVE && result?.overloads.length;
-    const [headline, tone] = outcome.refusal ? ['Outside the task', 'open'] as const
+    const isMarked = this.parts.markMistakes(outcome, version);
+    const [headline, tone] = isMarked ? STOPPED_BY_MISTAKE : outcome.refusal ? ['Outside the task', 'open'] as const
       : isOverloaded ? ['Overloaded', 'open'] as const
         : judgesNothing ? ['No objectives', 'faint'] as const : verdictOf(outcome.status);
     this.verdict = [headline, tone, [
@@ -128,10 +132,10 @@ export class Judge {
     this.seconds = (result?.duration_ns ?? Infinity) / 1e9;
     this.replay.show({...outcome, errors: outcome.refusal?.errors ?? outcome.errors}, version, moment, {result});
     // Without one result, only the panel has the answer.
-    if (!result && !isQuiet) tabs.open('report');
+    if (!result && !isQuiet && !isMarked) tabs.open('report');
     if (settings.length > 0 || (judgesNothing && !outcome.refusal)) return;
     desk.noteAttempt({text, status: outcome.status});
-    this.onVerdict(outcome.status, outcome.refusal && (outcome.refusal.reason ?? outcome.refusal.errors));
+    this.onVerdict(outcome.status, outcome.refusal && reasonOf(outcome.refusal));
   }
 
   /** Shows a moment in the replay of the present text. */
@@ -222,7 +226,8 @@ export class Judge {
       const checked = await jobs.run('Running', check);
       if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
       const tried = await jobs.run('Running', run);
-      return tried && {...tried, refusal: checked};
+      // If that fails too, the mistake is in the design, whatever the task allows.
+      return tried && (tried.status === BAD_INPUT ? tried : {...tried, refusal: checked});
     };
   }
 }

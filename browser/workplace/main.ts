@@ -60,7 +60,8 @@ async function loadParts(): Promise<Parts & {mistakes: Mistakes}> {
     else jobs.say('Not run', 'missed', `The scenario has ${count === 1 ? 'a mistake' : `${count} mistakes`}.`);
     return false;
   };
-  return {program, desk, jobs, tabs: new Tabs(), mayRun, mistakes};
+  return {program, desk, jobs, tabs: new Tabs(), mayRun, mistakes,
+    markMistakes: (outcome, version) => mistakes.noteRun(outcome, version) > 0};
 }
 
 /** The title, the buttons above the editor, and the explanation below it. */

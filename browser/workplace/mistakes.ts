@@ -4,12 +4,22 @@ import {html} from '../report/dom.ts';
 import type {Desk} from './desk.ts';
 import {rangeOf} from './editor.ts';
 import type {Mistake} from './editor.ts';
-import type {Program} from './program.ts';
-import {byId} from './text.ts';
+import {BAD_INPUT} from './jobs.ts';
+import type {Outcome, Program} from './program.ts';
+import {byId, printed} from './text.ts';
 
 const PAUSE_MILLISECONDS = 350;
 const READING_SECONDS_MAX = 20;
 const LISTED_MAX = 20;
+
+/** The head of a printed mistake, in the form that compilers use: FILE:LINE:COLUMN: error: MESSAGE. */
+const PLACED = /^(.+?):(\d+):(\d+): error: (.*)$/gm;
+
+/** The mistakes with a place that a command has printed. Each one reaches to the end of its line. */
+export function mistakesIn({errors}: Outcome): Mistake[] {
+  return [...printed(errors).textContent.matchAll(PLACED)].map(([, file, line, column, message]) =>
+    ({file, line: Number(line), column: Number(column), length: Infinity, message, hint: ''}));
+}
 
 export class Mistakes {
   /** Called with the positions of the mistakes in the text. */
@@ -19,6 +29,8 @@ export class Mistakes {
   /** The number of mistakes in the list. */
   shown = 0;
   private checked?: {version: string, found: Promise<Mistake[]>};
+  /** Those that only a run finds, such as the error of a script. They do not prevent the next run. */
+  private late?: {version: string, found: Mistake[]};
   private pause?: number;
 
   constructor(private readonly desk: Desk, private readonly program: Program) {
@@ -34,7 +46,19 @@ export class Mistakes {
     const {version} = this.desk;
     if (this.checked?.version !== version) this.checked = {version, found: this.find()};
     const found = await this.checked.found;
-    if (version === this.desk.version) this.show(found);
+    if (version === this.desk.version) this.show([...found, ...this.late?.version === version ? this.late.found : []]);
+    return found.length;
+  }
+
+  /** Marks the mistakes that have ended a run of the text `version`, and shows the first. Returns their number. */
+  noteRun(outcome: Outcome, version: string): number {
+    const {editor, fileName} = this.desk;
+    const found = outcome.status === BAD_INPUT ? mistakesIn(outcome) : [];
+    const hadSome = Boolean(this.late?.found.length);
+    this.late = {version, found};
+    if (hadSome || found.length > 0) void this.check();
+    const first = version === this.desk.version && found.find(({file}) => file === fileName);
+    if (first) editor.scrollTo(rangeOf(editor.view.state.doc, first).from);
     return found.length;
   }
 

@@ -1,6 +1,6 @@
 import type {Desk} from './desk.ts';
 import type {Jobs} from './jobs.ts';
-import type {Program} from './program.ts';
+import type {Outcome, Program} from './program.ts';
 import type {Tabs} from './tabs.ts';
 
 /** The parts of the page that all panels use. */
@@ -11,4 +11,6 @@ export interface Parts {
   tabs: Tabs;
   /** False if the scenario has mistakes; the status line then says so. */
   mayRun(): Promise<boolean>;
+  /** Marks the mistakes that have ended a run of the text `version`. False if it has none with a place. */
+  markMistakes(outcome: Outcome, version: string): boolean;
 }

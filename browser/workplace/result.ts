@@ -31,7 +31,7 @@ export interface Result {
   claims: unknown[];
   replications: unknown[];
   operations: {name: string, estimates: {name: string, value: number | null}[], latency: {p99_ns: number | null},
-    requests: {arrived: number, in_flight: number, error_ratio: number | null}}[];
+    requests: {arrived: number, in_flight: number, error_ratio: number | null, failed: {kind: string}[]}}[];
   episodes: Episode[];
   overloads: {component: string, address: string, resource: string, arrivals_per_s: number, capacity_per_s: number,
     waiting: number, load: number, cause: string}[];

@@ -4,12 +4,13 @@ import {button, html} from '../report/dom.ts';
 import type {JudgedRound, Judgement, Question} from './contents.ts';
 import {questionIn} from './editions.ts';
 import {settingEdit} from './edits.ts';
-import {verdictOf} from './jobs.ts';
+import {STOPPED_BY_MISTAKE, verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
 import type {Outcome} from './program.ts';
 import {Replay} from './replay.ts';
 import type {Moment} from './replay.ts';
 import {SIGNS} from './result.ts';
+import {SCALE_IN_WORDS, scaleOf} from './scale.ts';
 import type {Open} from './sharing.ts';
 import type {Attempt} from './shelf.ts';
 import {byId, price, printed} from './text.ts';
@@ -18,11 +19,6 @@ type Judged = Attempt & {judgement: Judgement, seed: string};
 
 function score({passed, rounds}: Judgement): string {
   return `${passed} of ${rounds.length} rounds`;
-}
-
-/** For a question whose runs are smaller than its story. */
-function scaleOf({runs, real_loads: loads}: JudgedRound): string {
-  return runs === 0 ? '' : loads?.length ? ' scaled down, then calculated for the real size' : ' scaled down';
 }
 
 /** Nothing if the command ended before its verdict. */
@@ -84,7 +80,8 @@ export class Rounds {
     const outcome = await this.run('Judging', {text, seed}, ...read > 0 ? [`--hint=${read}`] : []);
     if (!outcome) return;
     const judgement = judgementIn(outcome);
-    jobs.say(...verdictOf(outcome.status),
+    const isMarked = this.parts.markMistakes(outcome, desk.versionOf({text, seed}));
+    jobs.say(...isMarked ? STOPPED_BY_MISTAKE : verdictOf(outcome.status),
       [judgement && score(judgement), outcome.seconds].filter(Boolean).join(' · '));
     if (judgement) {
       desk.work.isSolved ||= outcome.status === 0;
@@ -185,24 +182,25 @@ export class Rounds {
     const {judgement} = attempt;
     const {work, files} = this.parts.desk;
     const file = `${work.name}.yaml`;
-    const {real, scale} = questionIn(file, {...files, [file]: attempt.text});
+    const question = questionIn(file, {...files, [file]: attempt.text});
     return [html('h2', {}, `${score(judgement)} passed`),
       html('p', {class: 'grades'}, ...(judgement.grades ?? []).map(({name, verdict}) =>
         html('b', {class: SIGNS[verdict][1]}, `${SIGNS[verdict][0]} ${name}`))),
       html('p', {class: 'faint'}, `Attempt ${attempt.number}, with seed ${attempt.seed || judgement.seed}: `
         + `${price(judgement.cost, judgement)} a month, of at most ${price(judgement.budget, judgement)}.`,
       typeof judgement.par === 'number' && ` Par is ${price(judgement.par, judgement)}.`),
+      ...question.real ? [html('p', {id: 'scale', class: 'faint'}, SCALE_IN_WORDS)] : [],
       html('ol', {}, ...judgement.rounds.map((round, index) =>
-        this.roundItem(attempt, round, index, Boolean(real ?? scale))))];
+        this.roundItem(attempt, round, index, scaleOf(round, question))))];
   }
 
-  private roundItem(attempt: Judged, round: JudgedRound, index: number, isScaled: boolean): HTMLElement {
+  private roundItem(attempt: Judged, round: JudgedRound, index: number, scale: string): HTMLElement {
     const [sign, tone, word] = SIGNS[round.verdict];
     return html('li', {'data-round': round.name},
       html('span', {'class': tone, 'role': 'img', 'aria-label': word}, sign),
       html('div', {}, html('b', {}, `${index + 1}. ${round.title}`),
         round.runs > 1 && round.runs_lost > 0 && ` (${round.runs_lost} of ${round.runs} runs)`,
-        isScaled && html('small', {class: 'faint'}, scaleOf(round)),
+        scale && html('small', {class: 'faint'}, scale),
         html('p', {}, `${round.text} `, round.moment_ns !== null && button('Watch it',
           () => void this.watch(attempt, {round: round.name}),
           {class: 'link', title: `The replay of round ${index + 1}`})),
