@@ -32,6 +32,12 @@ export function outletOf(language: Language, part: Part): string | undefined {
     && !language.isQuantity({components: {one: {kind: part.kind}}}, ['components', 'one', outlet]));
 }
 
+/** The usual operations of the second and further tables, which end with the name of their table. */
+function operationsOfTables({keys}: Part): string[] {
+  return Object.entries(keysIn(keys.tables)).slice(1).flatMap(([name, table]) =>
+    [keysIn(table).sorted === 'true' ? 'scan' : 'read', 'write'].map(verb => `${verb}_${name}`));
+}
+
 /** A part with `to` has the operations that it passes on. */
 export function operationsOf(design: Design, language: Language, part: Part): string[] {
   if (part.path.length === 0) {
@@ -42,7 +48,8 @@ export function operationsOf(design: Design, language: Language, part: Part): st
   for (const server of servers) {
     const passed = design.links.filter(link => isWithin(link.path, [...server.path, 'to']));
     passed.forEach(link => link.operation ? operations.add(link.operation) : link.to && servers.add(link.to));
-    const own = server.keys.on ? Object.keys(keysIn(server.keys.on)) : language.kind(server.kind).operations;
+    const own = server.keys.on ? Object.keys(keysIn(server.keys.on))
+      : [...language.kind(server.kind).operations, ...operationsOfTables(server)];
     if (passed.length === 0 || !Array.isArray(server.keys.to)) own.forEach(name => operations.add(name));
   }
   return [...operations];

@@ -1,12 +1,13 @@
 // A step as a sentence, in which each value is a control.
 import {h} from 'preact';
 import type {ComponentChild} from 'preact';
+import {valueAt} from '../workplace/schema.ts';
 import type {Path} from '../workplace/schema.ts';
 import type {Board} from './board.ts';
 import {Field, Word} from './controls.ts';
 import {textsIn} from './design.ts';
 import type {Flow} from './design.ts';
-import {isKeys, shown, typed, wordsOf} from './values.ts';
+import {isKeys, keysIn, shown, typed, wordsOf} from './values.ts';
 import type {Keys, Value} from './values.ts';
 
 /** The words around the value of each key, in the order of a sentence. Any other key appears with its name. */
@@ -16,6 +17,7 @@ const PHRASES = new Map(Object.entries({
   for_each: 'For each number below _', repeat: 'Repeat _ times', while: 'while _', when: 'If _',
   share: 'In _ of the cases', key: 'for _', keys: 'for all of _', value: 'with _', user: 'to the user _',
   first: 'at most _ items', as: 'and get _', at_once: 'with _ at once', timeout: 'within _', retry: 'and retry _',
+  changes: 'and change _', ignore_failure: 'and go on after a failure: _',
 }));
 const NAMING_KEYS = ['key', 'keys', 'value', 'user', 'for_each_of'];
 /** These keys hold further steps. */
@@ -29,13 +31,24 @@ export function namesIn(flow: Flow): string[] {
   });
 }
 
+/** The reply to a call with many keys also lists those that do not exist. */
+function missingIn({design}: Board, flow: Flow): string[] {
+  return design.callsOf(flow).map(({path}) => keysIn(valueAt(design.data, path.slice(0, -1))))
+    .flatMap(step => step.keys && step.as ? `${shown(step.as)}.missing` : []);
+}
+
 function controlOf(board: Board, flow: Flow, value: Value, path: Path): ComponentChild {
   const key = String(path.findLast(step => typeof step === 'string'));
   const entry = {label: wordsOf(key), value: shown(value), write: (text: string) => board.write(path, typed(text))};
-  const variables = {words: [...namesIn(flow), 'key', 'value', 'user'], names: board.design.termsOf(flow)};
+  const variables = {words: [...namesIn(flow), ...missingIn(board, flow), 'key', 'value', 'user'],
+    names: board.design.termsOf(flow)};
   if (['call', 'publish'].includes(key)) return h(Word, {...entry, words: board.addressesFor(flow.part)});
   if (NAMING_KEYS.includes(key) && Array.isArray(value)) {
     return value.map((item, index) => [index > 0 && ' and ', controlOf(board, flow, item, [...path, index])]);
+  }
+  if (key === 'changes' && Array.isArray(value) && value.every(isKeys)) {
+    return value.map((change, index) => [index > 0 && '; ', Object.entries(change).map(([name, one]) =>
+      [` ${wordsOf(name)} `, controlOf(board, flow, one, [...path, index, name])])]);
   }
   if (NAMING_KEYS.includes(key)) return h(Word, {...entry, ...variables});
   const inner = isKeys(value) ? Object.entries(value) : [];

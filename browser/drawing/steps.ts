@@ -27,7 +27,8 @@ function newSteps(board: Board, flow: Flow, list: Path): Record<string, Choice[]
   return {
     Call: choices(board.addressesFor(flow.part).map(call => [call, {call}])),
     Patterns: choices([
-      ['for each', {for_each_of: last, steps: []}], ['in parallel', {parallel: []}],
+      ['for each', {for_each_of: last, steps: []}], ['for each number', {for_each: '10', steps: []}],
+      ['in parallel', {parallel: []}],
       ['if', {branch: [{when: `${last} < 100`, steps: []}, {steps: []}]}], ['after the reply', {respond: 'ok'}],
       ['merge two lists', {return: 'ok', keys: names.slice(-2), first: '10'}]]),
     Other: choices([['compute', {work: '1ms'}], ['wait', {wait: '10ms'}], ['reply', {return: 'ok'}]]),
@@ -40,16 +41,23 @@ function changesOf(board: Board, flow: Flow, step: Keys, path: Path): Record<str
   const last = names.at(-1) ?? 'value';
   const [sends, replies] = [step.call ?? step.publish, step.return ?? step.respond];
   const reply = freeName(textIn(step.call).split('.').at(-1)!, names);
+  const link = board.design.links.find(one => isWithin(one.path, [...path, 'call']));
   const details: [fits: unknown, label: string, key: string, value: Value][] = [
     [step.call, 'a name for the reply', 'as', reply], [sends, 'another key', 'key', last],
     [step.call, 'many keys', 'keys', last], [sends ?? replies, 'a value', 'value', last],
     [sends, 'another user', 'user', last], [step.call ?? step.keys, 'a limit of items', 'first', '10'],
     [step.call, 'on a miss', 'not_found', []], [step.call, 'on a failure', 'otherwise', [{return: 'unavailable'}]],
+    [step.call, 'on a conflict', 'on', {conflict: [{return: 'conflict'}]}],
+    [step.call && !step.otherwise, 'go on after a failure', 'ignore_failure', 'true'],
+    [link?.operation === 'transaction', 'a change with a condition', 'changes',
+      [{key: 'key', value: 'value', if_version: '0'}]],
     [step.call, 'retry', 'retry', {retries: '3'}], [step.call, 'a timeout', 'timeout', '100ms'],
     [step.for_each ?? step.for_each_of, 'several at once', 'at_once', '3']];
-  const link = board.design.links.find(one => isWithin(one.path, [...path, 'call']));
   const queue = board.kinds.offered(board.design).find(({name}) => shapeOf(name) === 'pipe')?.name;
+  const table = Object.keys(keysIn(link?.to?.keys.tables)).at(1);
   const moves: [unknown, ...Choice][] = [
+    [step.changes, 'a further change', () => board.change(draft =>
+      draft.insert([...path, 'changes'], {...table && {table}, key: 'key', value: 'value'}))],
     [queue && link?.to && !link.to.holder && !step.as && !step.keys, 'through a queue',
       () => board.change(draft => addQueue(draft, board.design, queue!, link!))],
     [index > 0, 'move up', () => board.change(draft => draft.swap(list, index - 1))],
