@@ -17,15 +17,19 @@ import {Figures} from './figures.ts';
 import {Kinds} from './kinds.ts';
 import {arranged, placed, placesOf, shifted} from './layout.ts';
 import type {Box, Layout} from './layout.ts';
+import {loopIn} from './loops.ts';
+import type {Loop} from './loops.ts';
 import type {Meaning} from './meanings.ts';
 import {Needs} from './needs.ts';
 import {slipsOf} from './notes.ts';
 import type {Slip} from './notes.ts';
 import {openedSize} from './opened.ts';
 import {Playback} from './playback.ts';
+import {uprightSheet} from './upright.ts';
+import type {Sheet} from './upright.ts';
 import {isKeys, valueOf} from './values.ts';
 import type {Value} from './values.ts';
-import {currentView, isNarrow, showView} from './views.ts';
+import {currentView, isNarrow, phoneRoom, showView} from './views.ts';
 
 /** What shows the board. */
 export interface Display {
@@ -60,6 +64,7 @@ export class Board {
   readonly playback: Playback;
   design = NO_DESIGN;
   needs = new Needs(NO_DESIGN);
+  loop?: Loop;
   layout: Layout = {boxes: [], arrows: [], isAcross: true};
   selected = '';
   /** Counts the choices of a box. A renamed box is still the same choice. */
@@ -78,6 +83,11 @@ export class Board {
   /** Why the drawing does not show the present text. */
   obstacle = '';
   private automatic = this.layout;
+  /** With the places of the work. */
+  private own = this.layout;
+  /** What a phone shows in place of a wide drawing, until its user moves something. */
+  private upright?: Sheet;
+  private hasMoved = false;
   private readonly unfolded = new Set<string>();
 
   constructor({desk, program}: Parts, readonly judge: Judge, readonly onHelp: OnHelp,
@@ -89,7 +99,7 @@ export class Board {
     desk.on('open', () => {
       this.design = NO_DESIGN;
       this.selected = this.flowId = '';
-      this.showsSteps = this.showsInside = false;
+      this.showsSteps = this.showsInside = this.hasMoved = false;
       this.drawn = undefined;
       [this.unfolded, this.mistaken, this.opened, this.picked].forEach(set => set.clear());
       this.figures.clear();
@@ -109,7 +119,8 @@ export class Board {
   }
 
   get slips(): Slip[] {
-    return slipsOf(this.desk.work?.notes);  // the sheet has its size before the first work is open
+    // The sheet has its size before the first work is open.
+    return slipsOf(this.upright?.notes ?? this.desk.work?.notes);
   }
 
   /** The arrow that the last change has drawn. */
@@ -124,6 +135,7 @@ export class Board {
     this.obstacle = !design ? 'The text is not valid YAML. Mend it, or undo the last change.'
       : design.parts.length > PARTS_MAX ? `The drawing shows at most ${PARTS_MAX} parts. Use the YAML.` : '';
     if (!this.obstacle) this.design = design!;
+    this.loop = loopIn(this.design);
     // In the YAML, an unfinished part is a mistake like any other.
     this.needs = new Needs(this.design, this.obstacle || currentView() === 'text' ? undefined : this.language);
     if (currentView() !== 'text') {
@@ -137,7 +149,10 @@ export class Board {
   draw(): void {
     const {work} = this.desk;
     const places = work.places ?? (work.shifts && shifted(this.automatic, work.shifts));
-    this.layout = places ? placed(this.automatic, places) : this.automatic;
+    this.own = places ? placed(this.automatic, places) : this.automatic;
+    this.upright = isNarrow.matches && !this.hasMoved
+      ? uprightSheet({layout: this.own, notes: work.notes ?? []}, this.automatic, phoneRoom()) : undefined;
+    this.layout = this.upright?.layout ?? this.own;
     this.display.draw();
   }
 
@@ -188,7 +203,8 @@ export class Board {
   /** A dropped box stays at its point. Any other one gets a free place, and opens its panel. */
   add(kind: string, point?: Point): void {
     let name = '';
-    this.keepPlaces();
+    if (point && this.upright) this.notePlaces();
+    this.keepPlaces(Boolean(point));
     const isAdded = this.change(draft => {
       name = addPart(draft, this.design, this.language!, kind);
       if (point) this.desk.work.places![name] = point;
@@ -204,7 +220,7 @@ export class Board {
   /** Removes boxes and notes. A folded group and a part of the question stay. */
   remove(ids: string[]): void {
     const own = (design: Design, id: string) => design.parts.find(part => part.id === id && part.path.length > 0);
-    const kept = this.slips.filter(({id}) => !ids.includes(id)).map(({note}) => note);
+    const kept = slipsOf(this.desk.work.notes).filter(({id}) => !ids.includes(id)).map(({note}) => note);
     this.picked.clear();
     if (kept.length < this.slips.length) this.setNotes(kept);
     this.change(draft => ids.forEach(id => {
@@ -286,10 +302,12 @@ export class Board {
     this.desk.editor.view.focus();
   }
 
-  /** From now on, no change of the design moves a box. */
-  keepPlaces(): void {
+  /** From now on, no change of the design moves a box. Before a move, the work takes the places that a phone shows. */
+  keepPlaces(isMove = false): void {
     const {work} = this.desk;
-    work.places = {...placesOf(this.layout), ...work.places};  // an opened box moves others only for a while
+    this.hasMoved ||= isMove && isNarrow.matches;
+    if (isMove && this.upright) Object.assign(work, {places: placesOf(this.layout), notes: this.upright.notes});
+    work.places = {...placesOf(this.own), ...work.places};  // an opened box moves others only for a while
     delete work.shifts;
   }
 
@@ -302,6 +320,7 @@ export class Board {
       const present = copy();
       Object.assign(work, other);
       other = present;
+      this.hasMoved = false;
       this.picked.clear();
       this.desk.save();
       this.draw();
@@ -311,7 +330,7 @@ export class Board {
 
   /** Moves boxes and notes. */
   shift(ids: string[], by: Point): void {
-    this.keepPlaces();
+    this.keepPlaces(true);
     const {work} = this.desk;
     const moved = ({x, y}: Point) => ({x: x + by.x, y: y + by.y});
     for (const {id} of this.layout.boxes) if (ids.includes(id)) work.places![id] = moved(work.places![id]);

@@ -241,12 +241,12 @@ export class Canvas {
   private write({x, y}: Point, slip?: Slip): void {
     const {board, board: {desk: {work}}} = this;
     const [left, top] = zoomTransform(this.sheet).apply([x, y]);
-    const index = slip ? work.notes!.indexOf(slip.note) : work.notes?.length ?? 0;
+    const index = slip ? board.slips.findIndex(({id}) => id === slip.id) : work.notes?.length ?? 0;
     const old = slip?.note.text ?? '';
     this.isFitted = false;
     askForNote({x: left, y: top}, old, (text, hasLeft) => {
       if (text !== old && work === board.desk.work) {
-        board.setNotes((work.notes ?? []).toSpliced(index, 1, ...text ? [{x, y, text}] : []));
+        board.setNotes((work.notes ?? []).toSpliced(index, 1, ...text ? [{x, y, ...work.notes?.[index], text}] : []));
       }
       if (!hasLeft) this.focus(text ? board.slips[index]?.id ?? '' : '');
     });

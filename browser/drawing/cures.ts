@@ -4,12 +4,15 @@ import {shapeOf} from '../report/shapes.ts';
 import {counted} from '../report/units.ts';
 import type {Result} from '../workplace/result.ts';
 import {accessOf} from './accesses.ts';
-import {addPart} from './actions.ts';
+import {addPart, mendCalls} from './actions.ts';
 import type {Board} from './board.ts';
+import {deliveryMeanings} from './deliveries.ts';
 import type {Part} from './design.ts';
 import type {Draft} from './draft.ts';
 import {stuckMoves} from './harm.ts';
+import type {Loop} from './loops.ts';
 import {beforeStore, fallbacksOf} from './meanings.ts';
+import {removeArrow} from './replacing.ts';
 import {keysIn, listIn, textIn} from './values.ts';
 
 export interface Cure {
@@ -83,6 +86,18 @@ function splitOf(board: Board, store: Part, component: string): Cure[] {
       if (!hasReplica) draft.set([...store.path, 'replicas'], '2');
       draft.set(['timeline', index, 'with', 'by'], 'splitting');
     }}];
+}
+
+/** A delivery to a server gets its other meaning. Any loop ends without its last arrow. */
+export function loopCuresOf({design, language}: Board, loop: Loop): Cure[] {
+  if (!language) return [];
+  const turned = loop.flatMap(({from, to}) => deliveryMeanings({design, language, from, to: to!}));
+  const {from, to} = loop.at(-1)!;
+  return [...turned.map(({label, apply}): Cure => ({label, drawbacks: [], apply(draft) {
+    apply(draft);
+    mendCalls(draft, language);
+  }})), {label: `Remove the arrow from ${from.id} to ${to!.id}`, drawbacks: [`${to!.id} no longer gets these calls`],
+    apply: draft => removeArrow(draft, [from.id], [to!.id])}];
 }
 
 export function curesOf(board: Board, result: Result): Cure[] {

@@ -46,13 +46,29 @@ export const isMissed = ({expectations}: Result): boolean => expectations.some((
 export const stuckMoves = ({moves}: Result): Result['moves'] => moves.filter(move => move.never_ends);
 export const failsByOverload = (result: Result): boolean => result.overloads.length > 0 && failingOf(result).length > 0;
 
+export const meetsAll = ({expectations}: Result): boolean =>
+  expectations.length > 0 && expectations.every(({verdict}) => verdict === 'met');
+
+const isOnlyLimited = ({requests: {failed}}: Result['operations'][number]) =>
+  failed.length > 0 && failed.every(({kind}) => kind === 'rate_limited');
+
+/** True if only a rate limit fails requests, and the objectives accept that. */
+export const limitsAsWished = (result: Result): boolean =>
+  meetsAll(result) && failingOf(result).length > 0 && failingOf(result).every(isOnlyLimited);
+
 export function hasHarm(result: Result): boolean {
-  return isMissed(result)
-    || [episodesOf(result), result.overloads, failingOf(result), stuckMoves(result)].some(({length}) => length > 0);
+  const limited = limitsAsWished(result) ? failingOf(result).map(({name}) => name) : [];
+  const suffered = [...episodesOf(result).map(one => one.operation), ...failingOf(result).map(({name}) => name)]
+    .filter(name => !limited.includes(name));
+  return isMissed(result) || [suffered, result.overloads, stuckMoves(result)].some(({length}) => length > 0);
 }
 
 /** The p99 of the slowest operation, the errors of all, the longest outage, and the longest queue that still grows. */
-export function figuresOf({operations, episodes, overloads}: Result) {
+export function figuresOf(result: Result) {
+  const {operations, overloads} = result;
+  // A system that refuses a part of its load by a rate limit is not down.
+  const episodes = result.episodes.filter(({operation}) =>
+    !operations.some(one => one.name === operation && isOnlyLimited(one) && (one.requests.error_ratio ?? 0) < 1));
   const ended = operations.map(({requests: {arrived, in_flight: open}}) => arrived - open);
   const total = ended.reduce((sum, count) => sum + count, 0);
   const failed = operations.reduce((sum, {requests}, index) => sum + (requests.error_ratio ?? 0) * ended[index], 0);

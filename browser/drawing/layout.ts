@@ -125,7 +125,7 @@ export function shifted({boxes}: Layout, shifts: Places): Places {
     [id, Object.hasOwn(shifts, id) ? {x: x + shifts[id].x, y: y + shifts[id].y} : {x, y}]));
 }
 
-/** The direct way between two boxes, or one around the first box that stands in it. */
+/** The direct way between two boxes, or one around the boxes that stand in it. */
 function routeBetween(from: Box, to: Box, boxes: Box[]): Route & {isAcross: boolean} {
   const gaps = gapsOf(from, to);
   const isAcross = gaps.x > Math.min(gaps.y, 2 * CLEARANCE);
@@ -136,12 +136,20 @@ function routeBetween(from: Box, to: Box, boxes: Box[]): Route & {isAcross: bool
   const [start, end] = [from[along] + direction * from[length] / 2, to[along] - direction * to[length] / 2];
   const missOf = (box: Box) =>
     from[aside] + (to[aside] - from[aside]) * (box[along] - start) / (end - start) - box[aside];
-  const obstacle = boxes.find(box => (box[along] - start) * direction > 0 && (end - box[along]) * direction > 0
-    && Math.abs(missOf(box)) < box[breadth] / 2);
-  if (!obstacle) return {isAcross, bends: [], ...pointAt((start + end) / 2, (from[aside] + to[aside]) / 2)};
-  const lane = obstacle[aside] + (Math.sign(missOf(obstacle)) || 1) * (obstacle[breadth] / 2 + CLEARANCE);
-  return {isAcross, ...pointAt(obstacle[along], lane),
-    bends: [-1, 1].map(side => pointAt(obstacle[along] + side * direction * obstacle[length] / 2, lane))};
+  const between = boxes.filter(box => (box[along] - start) * direction > 0 && (end - box[along]) * direction > 0);
+  const first = between.find(box => Math.abs(missOf(box)) < box[breadth] / 2);
+  if (!first) return {isAcross, bends: [], ...pointAt((start + end) / 2, (from[aside] + to[aside]) / 2)};
+  const side = Math.sign(missOf(first)) || 1;
+  const obstacles = new Set(between.filter(box => Math.abs(missOf(box)) < box[breadth] / 2));
+  let lane = first[aside];
+  for (const obstacle of obstacles) {
+    lane = side * Math.max(side * lane, side * obstacle[aside] + obstacle[breadth] / 2 + CLEARANCE);
+    between.forEach(box => Math.abs(lane - box[aside]) < box[breadth] / 2 && obstacles.add(box));
+  }
+  const edges = [...obstacles].flatMap(box => [-1, 1].map(sign => box[along] + sign * box[length] / 2))
+    .sort((one, other) => (one - other) * direction);
+  return {isAcross, ...pointAt((edges[0] + edges.at(-1)!) / 2, lane),
+    bends: [edges[0], edges.at(-1)!].map(edge => pointAt(edge, lane))};
 }
 
 /** Moves all boxes on each side of an opened one away, until there is room for it and for the labels of its arrows. */

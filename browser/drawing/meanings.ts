@@ -5,6 +5,7 @@ import type {Language, Path} from '../workplace/schema.ts';
 import {accessOf, operationsThat} from './accesses.ts';
 import type {Access} from './accesses.ts';
 import {FIRST_OPERATION, addStep, connect, operationsOf, outletOf, removePart, takesAll} from './actions.ts';
+import {deliveryMeanings} from './deliveries.ts';
 import {USERS, isWithin} from './design.ts';
 import type {Design, Flow, Link, Part} from './design.ts';
 import type {Draft} from './draft.ts';
@@ -16,6 +17,10 @@ export interface Meaning {
   label: string;
   /** The operation that gets the call. */
   flow?: Flow;
+  /** The address, if the meaning is one call without a condition. */
+  call?: string;
+  /** Why the picture gets other arrows than the drawn one. */
+  note?: string;
   apply(draft: Draft): void;
 }
 
@@ -39,11 +44,11 @@ interface Call {
 /** A longer menu offers plain calls only for one operation of the source. */
 const CALLS_MAX = 9;
 
-const isCache = (part?: Part) => Boolean(part) && shapeOf(part!.kind) === 'pill';
+export const isCache = (part?: Part) => Boolean(part) && shapeOf(part!.kind) === 'pill';
 const stepOf = (keys: Record<string, Value | undefined>) =>
   Object.fromEntries(Object.entries(keys).filter(([, value]) => value != null)) as Keys;
 
-const isSecondChoice = ({path}: Link) => path.includes('not_found') || path.includes('otherwise');
+export const isSecondChoice = ({path}: Link) => path.includes('not_found') || path.includes('otherwise');
 
 function callsOf({design, from}: Pick<Wish, 'design' | 'from'>): Call[] {
   return design.flows.filter(({part}) => part === from).flatMap(flow => design.callsOf(flow)
@@ -142,7 +147,7 @@ function ofService(wish: Wish, addresses: string[]): Meaning[] {
   const fitOf = (flow: Flow) => 2 * Number(isQueued(flow)) + Number(flow.id === wish.flow?.id);
   const own = design.flows.filter(({part}) => part === from).sort((one, other) => fitOf(other) - fitOf(one));
   const flows = own.length === 0 ? [undefined] : own.length * addresses.length > CALLS_MAX ? [own[0]] : own;
-  const plain = flows.flatMap(flow => addresses.map((address): Meaning => ({flow,
+  const plain = flows.flatMap(flow => addresses.map((address): Meaning => ({flow, call: address,
     label: `Call ${address}${flow && own.length > 1 ? ` in ${flow.name}` : ''}`,
     apply: draft => connect(draft, language, from, [address], flow)})));
   const late = flows.flatMap(flow => !flow || indexOfReply(valueAt(design.data, flow.path)) < 0 ? []
@@ -154,8 +159,7 @@ function ofService(wish: Wish, addresses: string[]): Meaning[] {
     ...late, ...instead.filter(one => !one.isLikely)];
 }
 
-/** The likeliest meaning comes first. Empty if the target has nothing to call. */
-export function meaningsOf(wish: Wish): Meaning[] {
+function callMeanings(wish: Wish): Meaning[] {
   const {design, language, from, to} = wish;
   if (from.id === USERS) return [{label: `Send all requests to ${to.id}`, apply: draft => draft.set(['entry'], to.id)}];
   const outlet = outletOf(language, from);
@@ -168,12 +172,16 @@ export function meaningsOf(wish: Wish): Meaning[] {
     .map(name => `${design.addressOf(to, from)}.${name}`);
   if (outlet === 'on') return ofService(wish, addresses);
   const meaning = (label: string, chosen: string[]): Meaning =>
-    ({label, apply: draft => connect(draft, language, from, chosen)});
-  const reason = outlet === 'consumers' ? ' for each message'
+    ({label, call: takesAll(language, from) ? undefined : chosen[0],
+      apply: draft => connect(draft, language, from, chosen)});
+  const reason = outlet === 'consumers' ? ' for each message' : outlet === 'deliver' ? ' for each pushed message'
     : ['behind', 'origin'].includes(outlet!) ? ' on a miss' : '';
   return [...takesAll(language, from) && addresses.length > 1 ? [meaning('Pass all requests on', addresses)] : [],
     ...addresses.map(address => meaning(`Call ${address}${reason}`, [address]))];
 }
+
+/** The likeliest meaning comes first. Empty if the target has nothing to call. */
+export const meaningsOf = (wish: Wish): Meaning[] => [...deliveryMeanings(wish), ...callMeanings(wish)];
 
 /** What an arrow does, in a few words, if its place in the steps tells more than its operation. */
 export function roleOf({flows}: Design, {path}: Link): string {

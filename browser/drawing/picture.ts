@@ -158,6 +158,11 @@ function detailOf({design, flow}: Board, link: Link): string {
   return roleOf(design, link) || (as ? `→ ${textIn(as)}` : sent);
 }
 
+/** The link that has closed the loop: the one that was just drawn, or else the one that leads back. */
+function closerOf({loop, lastDrawn}: Board): Link | undefined {
+  return loop?.find(({from, to}) => from.id === lastDrawn?.from && lastDrawn.targets.includes(to!.id)) ?? loop?.at(-1);
+}
+
 /** With the steps open, an arrow belongs to one operation, and has the numbers of its `calls`. */
 function strokeOf(board: Board, arrow: Arrow, calls: Link[], route?: Set<Link>): Stroke {
   const {design, playback} = board;
@@ -173,13 +178,16 @@ function strokeOf(board: Board, arrow: Arrow, calls: Link[], route?: Set<Link>):
   const detail = told.length === 1 ? detailOf(board, told[0])
     : told.filter(link => accessOf(link) === 'read').map(link => roleOf(design, link)).find(Boolean) ?? '';
   const about = `${from.id} calls ${[...new Set(links.map(link => link.address))].join(', ')}`;
+  const circles = links.some(link => board.loop?.includes(link));
+  const closes = links.includes(closerOf(board)!);
   const ends = `${from.id} ${to.id}`;
   return {...arrow, sent: traffic?.sent,
-    about: [about, timing, isWasted && 'no step uses the reply'].filter(Boolean).join('; '),
+    about: [about, timing, isWasted && 'no step uses the reply', circles && 'part of an endless loop']
+      .filter(Boolean).join('; '),
     tone: [traffic?.tone ?? (told.length > 0 ? '' : 'idle'), isWasted && !traffic?.failures && 'unused',
-      late > 0 && late === told.length && 'late'].filter(Boolean).join(' '),
+      late > 0 && late === told.length && 'late', circles && 'looping', closes && 'closing'].filter(Boolean).join(' '),
     above: traffic?.rate ?? shortened(operations.length <= BADGES_MAX ? operations.join(', ') : '', LABEL_LETTERS),
-    below: traffic?.failures || (isWasted ? 'reply unused' : timing)
+    below: (closes ? 'endless loop' : traffic?.failures) || (isWasted ? 'reply unused' : timing)
       || (traffic ? '' : shortened(detail, LABEL_LETTERS)),
     badges: steps.map((link, index) => h('g',
       {class: 'badge', transform: `translate(${22 * index - 11 * steps.length + 11})`},

@@ -11,13 +11,15 @@ import type {Explanation, Remedy, Result, Why} from '../workplace/result.ts';
 import {byId, price} from '../workplace/text.ts';
 import type {Board} from './board.ts';
 import {press} from './controls.ts';
-import {curesOf} from './cures.ts';
+import {curesOf, loopCuresOf} from './cures.ts';
 import type {Cure} from './cures.ts';
 import {deedsOf} from './deeds.ts';
 import {Refusal} from './draft.ts';
 import type {Draft} from './draft.ts';
 import {OWN_AIM, aimsOf, causeOf, failsByOverload, isMissed} from './harm.ts';
 import type {Aim, Names} from './harm.ts';
+import {loopIn, loopInWords} from './loops.ts';
+import type {Loop} from './loops.ts';
 import {Trials, gainOf} from './trials.ts';
 import {typed} from './values.ts';
 
@@ -118,14 +120,17 @@ export class Remedies {
     const {board, board: {desk, design}} = this;
     const {result} = board.playback.run!;
     const names = namesOf(board);
-    const answer: Answer = this.answer = {version: desk.version, cause: causeOf(result!, names),
+    const {loop} = board;
+    const answer: Answer = this.answer = {version: desk.version,
+      cause: loop ? loopInWords(loop) : causeOf(result!, names),
       state: 'Trying remedies …', explained: [], evidence: [], offers: [], search: new AbortController()};
     board.playback.pause();
     board.draw();
     byId('mending').focus();
     // A lesson owns its objectives.
-    answer.state = await this.search(answer, result!, design.data.lesson ? [OWN_AIM]
-      : aimsOf(result!, name => shapeOf(design.partInResult(name)?.kind ?? '') === 'pipe'));
+    const aims = design.data.lesson ? [OWN_AIM]
+      : aimsOf(result!, name => shapeOf(design.partInResult(name)?.kind ?? '') === 'pipe');
+    answer.state = await (loop ? this.endLoop(answer, result!, loop) : this.search(answer, result!, aims));
     if (answer.explained.some(one => one.withdrawn)) {
       answer.cause = causeOf({...result!, episodes: [], causes: answer.explained.map(one => one.cause)}, names);
     }
@@ -151,6 +156,21 @@ export class Remedies {
       current.offers.map(offer => press([`${offer.label} `, h('small', {}, offer.facts.join('; '))],
         () => this.apply(offer), {class: 'remedy'})),
       evidence && h('details', {onToggle}, h('summary', {}, 'Evidence'), h('p', {}, evidence)));
+  }
+
+  /** Offers each change that ends the loop and leaves a design that runs. */
+  private async endLoop(answer: Answer, result: Result, loop: Loop): Promise<string> {
+    const {signal} = answer.search!;
+    const trials = new Trials(this.board.desk, this.program, signal);
+    for (const {label, drawbacks, apply} of loopCuresOf(this.board, loop)) {
+      const draft = this.draftWith(apply);
+      const after = draft && !loopIn(draft.design) && await trials.run(draft.text, []);
+      if (signal.aborted) return UNFINISHED;
+      if (!after) continue;
+      answer.offers.push({label, text: draft.text, isEnough: true,
+        facts: [gainOf(result, after), ...drawbacks].filter(Boolean)});
+    }
+    return 'No number of servers is enough for a loop. Change one of its red arrows.';
   }
 
   /** Takes the first aim that has remedies, and returns how the search has ended. */

@@ -3,12 +3,12 @@ import {h} from 'preact';
 import type {ComponentChild} from 'preact';
 import {duration, percent, withPrefix} from '../report/units.ts';
 import type {Result} from '../workplace/result.ts';
-import {figuresOf} from './harm.ts';
+import {figuresOf, limitsAsWished} from './harm.ts';
 
 export function scoreOf(result: Result): ComponentChild {
   const {p99, isOfSuccesses, errors, outage, backlog} = figuresOf(result);
   const figure = (name: string, value: string) => h('span', {'data-figure': name}, `${name} `, h('b', {}, value));
   return [p99 > 0 && figure(isOfSuccesses ? 'p99 of successes' : 'p99', duration(p99)),
-    errors !== undefined && figure('errors', percent(errors)),
+    errors !== undefined && figure(limitsAsWished(result) ? 'refused' : 'errors', percent(errors)),
     outage > 0 ? figure('outage', duration(outage)) : backlog > 0 && figure('backlog', withPrefix(backlog))];
 }

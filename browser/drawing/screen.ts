@@ -6,6 +6,7 @@ import type {Component} from '../report/data.ts';
 import {placesInWords} from '../report/words.ts';
 import type {Judge} from '../workplace/judge.ts';
 import type {Parts} from '../workplace/parts.ts';
+import {scaleOf} from '../workplace/scale.ts';
 import {byId} from '../workplace/text.ts';
 import type {OnHelp} from '../workplace/text.ts';
 import {legendOf, paletteOf} from './bars.ts';
@@ -18,10 +19,11 @@ import {press} from './controls.ts';
 import type {Part} from './design.ts';
 import {guardDoubleClicks} from './double_clicks.ts';
 import {goalsOf} from './goals.ts';
-import {hasHarm} from './harm.ts';
+import {hasHarm, meetsAll} from './harm.ts';
 import {inspectorOf} from './inspector.ts';
 import {leverOf} from './lever.ts';
 import {playedLoadView} from './loads.ts';
+import {loopInWords} from './loops.ts';
 import {followMove, moveAdviceOf} from './moves.ts';
 import {Remedies} from './remedies.ts';
 import {scoreOf} from './score.ts';
@@ -29,12 +31,13 @@ import {stepsOf} from './steps.ts';
 import {currentView, isNarrow, showView} from './views.ts';
 
 /** The verdict of a round, and what happened to one request. */
-function roundView({playback}: Board): ComponentChild {
+function roundView({playback, design}: Board): ComponentChild {
   const {round, data} = playback.run ?? {};
   if (!round) return null;
   const lines = round.lines
     ?? [round.text, ...round.story ?? []].map(text => ({text, moment_ns: round.moment_ns, components: []}));
-  return [h('h2', {class: round.verdict}, round.title), lines.map(line =>
+  const scale = scaleOf(round, design.question);
+  return [h('h2', {class: round.verdict}, round.title, scale && h('small', {class: 'faint'}, scale)), lines.map(line =>
     press(placesInWords(line.text, data!), () => playback.tell(line),
       {'aria-current': line.text === playback.line?.text}))];
 }
@@ -44,8 +47,9 @@ const INVITATION = 'Break something: click a box or its bar.';
 function adviceOf(board: Board): ComponentChild {
   const {lastDrawn, design, needs} = board;
   if (board.obstacle || design.parts.length === 0) return board.obstacle || needs.next;
+  if (board.loop) return `${loopInWords(board.loop)} Click a red arrow to change or remove it.`;
   if (lastDrawn && lastDrawn.meanings.length > 1) {
-    return `${lastDrawn.chosen.label}. Click the arrow for other meanings.`;
+    return `${lastDrawn.chosen.label}. ${lastDrawn.chosen.note ?? 'Click the arrow for other meanings.'}`;
   }
   return mayBreak(board) ? moveAdviceOf(board) || INVITATION : needs.next;
 }
@@ -100,7 +104,8 @@ export class Screen implements Display {
     byId('steps').hidden = !showsSteps;
     byId('show-steps').ariaExpanded = String(showsSteps);
     const result = board.playback.run?.result;
-    byId('why').hidden = !result || !hasHarm(result);
+    // In a lesson, the answer concerns only its objectives.
+    byId('why').hidden = !result || !hasHarm(result) || Boolean(board.design.data.lesson && meetsAll(result));
     render(result && scoreOf(result), byId('score'));
     if (byId('lever')) render(leverOf(board, byId('lever').dataset.setting!), byId('lever'));
     if (currentView() === 'text') return;
@@ -108,6 +113,7 @@ export class Screen implements Display {
     const advice = adviceOf(board);
     render(advice, byId('advice'));
     byId('advice').classList.toggle('invites', advice === INVITATION && Boolean(byId('why').hidden));
+    byId('advice').classList.toggle('warns', Boolean(board.loop) && !board.obstacle);
     if (!followMove(board)) this.contrast.follow();
     const mending = this.remedies.view() ?? this.contrast.view();
     render(mending && [mending, press('×', () => this.closeMending(), {'class': 'plain', 'aria-label': 'Dismiss'})],

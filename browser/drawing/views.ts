@@ -9,6 +9,9 @@ export const currentView = () => document.body.dataset.view as View;
 
 export const isNarrow = matchMedia('(max-width: 799.9px)');
 
+/** The size of the canvas on a phone, as drawing.css sets it. */
+export const phoneRoom = () => ({width: innerWidth, height: 0.62 * innerHeight});
+
 export function showView(view: View): void {
   if (view !== currentView()) byId(`view-${view}`).click();
 }

@@ -1,26 +1,9 @@
 // The parts of the drawing that need no browser: how it reads a scenario, and how it changes the text.
 import assert from 'node:assert/strict';
-import {readFileSync, readdirSync} from 'node:fs';
-import {createRequire} from 'node:module';
+import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {fileURLToPath} from 'node:url';
-
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const {outputFiles: [bundle]} = createRequire(`${root}build/node/package.json`)('esbuild').buildSync({
-  stdin: {
-    contents: ['actions', 'deeds', 'design', 'draft', 'meanings', 'replies', 'trials',
-      ...['common_names', 'edits', 'rows', 'schema', 'short_forms'].map(name => `../workplace/${name}`)]
-      .map(name => `export * from './${name}.ts';`).join(''),
-    resolveDir: `${root}browser/drawing`,
-  },
-  nodePaths: [`${root}build/node/node_modules`], bundle: true, format: 'esm', write: false,
-  define: {KIND_SHAPES: '{"cache": "pill"}'},
-  footer: {js: '//# sourceURL=drawing.js'},
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
-
-const SHIPPED = Object.fromEntries(readdirSync(`${root}scenarios`, {recursive: true})
-  .filter(path => path.endsWith('.yaml')).map(path => [path, readFileSync(`${root}scenarios/${path}`, 'utf8')]));
+import './drawing_arrows.mjs';
+import {SCHEMA, SHIPPED, page, root} from './drawing_bundle.mjs';
 
 function edited(text, edit, files = {}) {
   const draft = new page.Draft(text, 'a.yaml', files);
@@ -308,8 +291,6 @@ test('a script stays intact beside other changes, and a policy can take its plac
   assert.equal(edited(text, draft => draft.set(balance, 'random')),
     text.replace(/\n +script: [^]*end\n/, ' random\n'));
 });
-
-const SCHEMA = JSON.parse(readFileSync(`${root}scenarios/napkin.schema.json`, 'utf8'));
 
 test('the page knows each common name that the schema lists for a kind', () => {
   const language = new page.Language(SCHEMA);

@@ -288,7 +288,8 @@ task('a lost round plays on the drawing', async user => {
   await user.see('[data-round=day] small', /scaled down$/);
   await user.see('[data-round=peak] small', 'scaled down, then calculated for the real size');
   await user.page.locator('[data-round=parts]').getByText('Watch it').click();
-  await user.see('#told', 'The loss of each part');
+  await user.see('#scale', 'simulates a part of the load');
+  await user.see('#told', 'The loss of each part scaled down');
   await user.page.getByLabel('Moment of the run').fill('5');
   await user.see('[data-box=web] .status', 'down');
   await user.see('.rate.failing', 'fail');

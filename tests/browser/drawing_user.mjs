@@ -90,9 +90,13 @@ export class Drawer extends User {
     return this.page.locator(`[data-arrow="${from} ${to}"]`);
   }
 
+  pull(from, to) {
+    return this.box(from).locator('.port').dragTo(this.box(to), {steps: 3});
+  }
+
   /** Draws an arrow. With `operation`, it then gets a plain call instead of its likeliest meaning. */
   async connect(from, to, operation) {
-    await this.box(from).locator('.port').dragTo(this.box(to), {steps: 3});
+    await this.pull(from, to);
     await this.arrow(from, to).waitFor({state: 'attached'});
     if (!operation) return;
     if (!await this.page.isVisible('dialog.menu')) await this.arrow(from, to).press('Enter');

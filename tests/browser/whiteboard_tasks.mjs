@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {Drawer, drawTextbook} from './drawing_user.mjs';
 import './mending_tasks.mjs';
+import './mistake_tasks.mjs';
 import './sheet_tasks.mjs';
 import {ADDRESS, SMALL, doTasks, task} from './workplace_user.mjs';
 
