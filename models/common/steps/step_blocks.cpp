@@ -38,7 +38,8 @@ struct StepRunner::Sweep {
   const StepAction& action;
   std::uint64_t count = 0;
   std::uint64_t next = 0;
-  std::vector<StepValue> items{};  ///< of for_each_of
+  std::vector<StepValue> items{};        ///< of for_each_of
+  decltype(StepFrame::answer) answer{};  ///< of the first worker that has reached a `return`
 };
 
 void StepRunner::make_retries(const std::string& operation, const Directory& directory) {
@@ -152,6 +153,10 @@ Task<Status> StepRunner::run_for_each(const StepAction& action, StepFrame& frame
     }
     status = co_await parts;
     frame.inherits_failure = true;  // the workers have frames of their own
+    if (sweep.answer) {
+      frame.answer = std::move(sweep.answer);
+      status = Status::kOk;
+    }
   }
   co_return status;
 }
@@ -175,13 +180,17 @@ Task<Status> StepRunner::run_sweep(Sweep& sweep, StepFrame& frame, Time deadline
 }
 
 /// One of several workers of a for_each, with its own variables. A failure ends only this worker.
+/// After a `return`, the others finish their numbers, and take no further ones.
 Task<void> StepRunner::run_sweeper(
     Sweep& sweep, std::size_t number, StepFrame frame, Time deadline, Parts& parts) {
   try {
     co_await host_.sleep(Duration::zero());
     const Status status = co_await run_sweep(sweep, frame, deadline);
-    const bool gives_up = status == Status::kOk && frame.answer.has_value();
-    parts.finish(number, gives_up ? frame.answer->status : status);
+    if (status == Status::kOk && frame.answer && !sweep.answer) {
+      sweep.answer = std::move(frame.answer);
+      sweep.next = sweep.count;
+    }
+    parts.finish(number, status);
   } catch (...) {
     host_.kernel().fail(std::current_exception());
   }

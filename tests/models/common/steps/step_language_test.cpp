@@ -97,6 +97,14 @@ TEST(StepLanguage, ForEachAtOnceTakesAsLongAsItsRounds) {
   EXPECT_EQ(outcome.arrived_at("slow[0]", "put"), 600);
 }
 
+TEST(StepLanguage, AReturnInAParallelLoopEndsTheRequest) {
+  const Outcome outcome = run_language(
+      "[{for_each: 6, at_once: 3, steps: [{call: slow.put}, {return: ok}]}, {call: slow.get}]");
+  EXPECT_EQ(outcome.completed("send"), 100);
+  EXPECT_EQ(outcome.arrived_at("slow[0]", "put"), 300);
+  EXPECT_EQ(outcome.arrived_at("slow[0]", "get"), 0);
+}
+
 TEST(StepLanguage, ForEachOfTakesTheNumbersThatAreGiven) {
   // Each of the four keys goes to the replica that its hash selects, the same one every time.
   const Outcome outcome = run_language(
