@@ -18,6 +18,7 @@
 #include "cli/summary_options.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
+#include "reports/teaching/hint_text.h"
 #include "reports/teaching/round_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"

@@ -13,6 +13,7 @@
 #include "cli/process/exit_status.h"
 #include "cli/process/notices.h"
 #include "reports/files/result_folder.h"
+#include "reports/teaching/hint_text.h"
 #include "reports/teaching/round_result.h"
 #include "reports/teaching/round_text.h"
 #include "sim/base/nearest_name.h"

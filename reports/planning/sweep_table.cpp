@@ -18,7 +18,7 @@ using planning::SweepRow;
 using planning::SweepValue;
 
 constexpr std::size_t kPercentilesMax = 3;
-constexpr std::size_t kObjectivesMax = 4;
+constexpr std::size_t kObjectiveColumnsMax = 4;
 
 /// A column: its heading, and the name of its value in a row.
 using MeasureColumn = std::pair<std::string, std::string>;
@@ -33,7 +33,7 @@ std::vector<MeasureColumn> shown_measures(const std::vector<SweepRow>& rows,
       for (const SweepValue& value : row.measures) {
         const std::string heading = value.measure.substr(0, value.measure.rfind(')') + 1);
         if (value.value && value.name.function == (of_objectives ? "" : "p99") &&
-            shown.size() < (of_objectives ? kObjectivesMax : kPercentilesMax) &&
+            shown.size() < (of_objectives ? kObjectiveColumnsMax : kPercentilesMax) &&
             find_in(measured, value.measure) == nullptr &&
             find_in(shown, heading, &MeasureColumn::first) == nullptr) {
           shown.emplace_back(heading.empty() ? value.measure : heading, value.measure);

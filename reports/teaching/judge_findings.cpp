@@ -8,6 +8,8 @@
 
 #include "reports/files/csv.h"
 #include "reports/objectives.h"
+#include "reports/teaching/hint_text.h"
+#include "reports/teaching/round_facts.h"
 #include "reports/teaching/round_result.h"
 #include "reports/teaching/round_text.h"
 #include "reports/text/sparkline.h"

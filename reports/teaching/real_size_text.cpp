@@ -90,18 +90,19 @@ std::vector<std::string> real_size_hints(const planning::DesignVerdict& verdict,
                                          const planning::JudgedRound& round) {
   if (round.flaw == planning::RoundFlaw::kRealLoad) {
     const planning::RealLoad& load = round.loads.front();
-    const std::string need =
-        fmt::format("{}.{} needs {:.1f} times its capacity, or less work.{}",
-                    load.component,
-                    load.resource,
-                    std::ceil(10 * load.busy / round.busy_max) / 10,
-                    std::ranges::any_of(round.loads,
-                                        [&](const planning::RealLoad& one) {
-                                          return one.component == load.component &&
-                                                 one.resource == "log" && one.busy > round.busy_max;
-                                        })
-                        ? " Only shards add capacity to a log."
-                        : "");
+    const std::string need = fmt::format(
+        "{}.{} needs {:.1f} times its capacity, or less work.{}",
+        load.component,
+        load.resource,
+        std::ceil(10 * load.busy / round.busy_max) / 10,
+        std::ranges::any_of(round.loads,
+                            [&](const planning::RealLoad& one) {
+                              return one.component == load.component && one.resource == "log" &&
+                                     one.busy > round.busy_max;
+                            })
+            ? " More cores or replicas do not help a log. It needs fewer writes, or shards if its "
+              "kind allows them."
+            : "");
     if (load.full_after) {
       return {
           fmt::format("{} has room for the items of a short run, but not for those of the story.",

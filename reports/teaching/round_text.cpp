@@ -12,7 +12,7 @@
 #include "reports/cause_text.h"
 #include "reports/event_text.h"
 #include "reports/teaching/real_size_text.h"
-#include "reports/teaching/step_hints.h"
+#include "reports/teaching/round_facts.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"
@@ -27,19 +27,6 @@ namespace {
 using planning::DesignVerdict;
 using planning::JudgedRound;
 using planning::RoundFlaw;
-
-std::string item_name(const planning::EstimateLine& line) {
-  return (line.name == "storage" ? "the disks of " : "") + line.subject;
-}
-
-std::string item_price(const DesignVerdict& verdict, const planning::EstimateLine& line) {
-  return price_text(verdict, line.value / verdict.bill.currency.per_dollar);
-}
-
-/// The lines of the bill before its total.
-std::vector<planning::EstimateLine> items_of(const DesignVerdict& verdict) {
-  return {verdict.bill.lines.begin(), verdict.bill.lines.end() - 1};
-}
 
 std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) {
   const planning::Bill& bill = verdict.bill;
@@ -73,24 +60,6 @@ std::string wrong_answer_text(const RunResult& result, const ExpectationResult& 
   return value_and_limit_text(objective);
 }
 
-std::string overload_of(const RunResult& result) {
-  if (!result.overloads.empty()) {
-    const auto& limit = result.bottleneck;
-    return overload_text(result,
-                         limit && limit->overload ? *limit->overload : result.overloads.front());
-  }
-  const auto full = full_part(result);
-  if (!full) {
-    return "";
-  }
-  const ComponentResult& part = *find_in(result.components, full->name, &ComponentResult::name);
-  return fmt::format("{}.{} is {} busy; the limit is {}.",
-                     full->name,
-                     busiest_instance(part).value().resource->name,
-                     whole_percent(full->busy),
-                     whole_percent(kBusyMost));
-}
-
 std::string two_sentences(const std::string& first, const std::string& second) {
   return second.empty() ? first : first + " " + second;
 }
@@ -106,23 +75,6 @@ bool is_report_of_tester(const JudgedRound& round) {
   const Cause* const cause = traced_cause(round);
   return !round.says.empty() && round.flaw == RoundFlaw::kObjective &&
          (cause == nullptr || round.blames_tester);
-}
-
-bool has_lost_data(const RunResult& result) {
-  return std::ranges::any_of(result.values, [](const NamedValue& one) {
-    return one.name.starts_with("lost(") && one.value > 0;
-  });
-}
-
-/// A consumer with old messages at the end of the run, unless data was lost; else null.
-const OperationResult* late_consumer(const JudgedRound& round) {
-  constexpr Duration kOld = std::chrono::seconds(3);
-  if (round.flaw != RoundFlaw::kWrongAnswers || has_lost_data(*round.result)) {
-    return nullptr;
-  }
-  return find_in(round.result->operations, true, [kOld](const OperationResult& one) {
-    return one.in_background && !one.open.empty() && Duration(one.open.max()) > kOld;
-  });
 }
 
 std::string waiting_text(const JudgedRound& round) {
@@ -265,92 +217,7 @@ std::vector<std::string> components_on_route(const Victim& victim, const VictimS
   return {names.rbegin(), names.rend()};
 }
 
-/// The hints of a question on right answers are about steps. They do not fit a design that has
-/// these steps, but falls behind. Empty if no part of the design is full.
-std::vector<std::string> hints_on_full_part(const JudgedRound& round) {
-  const std::string full = round.flaw == RoundFlaw::kWrongAnswers && round.missing.empty() &&
-                                   round.fault.target.empty() && !has_lost_data(*round.result)
-                               ? overload_of(*round.result)
-                               : "";
-  if (full.empty()) {
-    return {};
-  }
-  return {"The work is late, because a part is full. " + full,
-          "Multiply the rate at that part by the time for which each request holds it. Then add "
-          "capacity there, or hold it for a shorter time."};
-}
-
-std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
-                                                 const JudgedRound& round) {
-  if (round.flaw == RoundFlaw::kRealLoad || round.flaw == RoundFlaw::kRealData) {
-    return real_size_hints(verdict, round);
-  }
-  if (round.name != questions::kBudgetRound) {
-    if (round.step) {
-      // The hints of the question still count if they lead to a part that the design lacks.
-      return joined(hints_about(*round.step, *verdict.question),
-                    round.missing.empty() ? std::vector<std::string>() : round.hints);
-    }
-    if (std::vector<std::string> hints = hints_on_full_part(round); !hints.empty()) {
-      return hints;
-    }
-    if (late_consumer(round) != nullptr && !round.fault.target.empty()) {
-      return {"No server has lost data, but messages wait too long after the fault.",
-              "Their consumer and all that it calls must work again soon. A group replaces a dead "
-              "member only after its session_timeout."};
-    }
-    if (round.hints.empty() && round.flaw == RoundFlaw::kWrongAnswers &&
-        !round.fault.target.empty() && !has_lost_data(*round.result)) {
-      return {
-          "No server has lost data. Look for steps that a fault can separate, such as two "
-          "writes without a transaction."};
-    }
-    if (round.hints.empty() && round.verdict == Verdict::kMissed) {
-      return {
-          "The judge has no hint that fits this flaw, so begin with the cause above. The next "
-          "hint tries other settings, which can take a minute."};
-    }
-    return round.hints;
-  }
-  const auto item = [&verdict](const planning::EstimateLine& line) {
-    return item_name(line) + " " + item_price(verdict, line);
-  };
-  return {fmt::format("The bill has these items: {}.",
-                      fmt::join(collected(items_of(verdict), item), ", ")),
-          "A component without cores has 4 in each server. Machines have 1, 2, 4, 8 or more cores.",
-          verdict.question->real
-              ? "The report of the peak lists the loads at the real size. Shrink the idle parts."
-              : "The report of each round shows how busy the parts are. Shrink the idle ones."};
-}
-
-/// Empty until the experiments have run.
-std::string mending_text(const DesignVerdict& verdict, const JudgedRound& round) {
-  if (!round.mending) {
-    return "";
-  }
-  const planning::Mending& mending = *round.mending;
-  if (mending.settings.empty()) {
-    return fmt::format(
-        "napkin found no setting that wins this round and loses no other, in {} {}. {}",
-        mending.variants,
-        mending.variants == 1 ? "variant" : "variants",
-        round.missing.empty()
-            ? "Look at the parts and the steps of the design."
-            : fmt::format("The design lacks {}.", fmt::join(round.missing, " and ")));
-  }
-  return fmt::format(
-      "With {}, the design wins this round and loses no other. It then costs {} a month.",
-      fmt::join(mending.settings, " and "),
-      price_text(verdict, mending.dollars));
-}
-
 }  // namespace
-
-std::string price_text(const DesignVerdict& verdict, double dollars) {
-  const double amount = std::ceil(dollars * verdict.bill.currency.per_dollar - 1e-6);
-  return verdict.bill.currency.with_unit(
-      grouped(static_cast<std::uint64_t>(std::max(amount, 0.0))));
-}
 
 std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
   if (round.name == questions::kBudgetRound && round.flaw != RoundFlaw::kStopped) {
@@ -428,12 +295,6 @@ std::vector<RoundLine> replay_lines(const DesignVerdict& verdict, const JudgedRo
 std::string replay_place(const JudgedRound& round) {
   return fmt::format(
       "#t={:.2f}{}{}", to_seconds(round.moment), round.view.empty() ? "" : "&view=", round.view);
-}
-
-std::vector<std::string> hints_of(const DesignVerdict& verdict, const JudgedRound& round) {
-  return round.verdict == Verdict::kMet || round.flaw == RoundFlaw::kStopped
-             ? hints_before_experiment(verdict, round)
-             : joined(hints_before_experiment(verdict, round), {mending_text(verdict, round)});
 }
 
 }  // namespace napkin::reports

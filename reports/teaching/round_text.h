@@ -8,20 +8,12 @@
 
 namespace napkin::reports {
 
-/// "$412": the monthly price of dollars in the currency of the verdict.
-[[nodiscard]] std::string price_text(const planning::DesignVerdict& verdict, double dollars);
-
 /// The cause of a lost round in one or two sentences, or the closest objective of a passed one.
 [[nodiscard]] std::string round_text(const planning::DesignVerdict& verdict,
                                      const planning::JudgedRound& round);
 
 /// "#t=3&view=links": the part of the address of a report that shows the cause.
 [[nodiscard]] std::string replay_place(const planning::JudgedRound& round);
-
-/// The hints of a round. The last one of a lost round states its `mending`, and is empty without
-/// it.
-[[nodiscard]] std::vector<std::string> hints_of(const planning::DesignVerdict& verdict,
-                                                const planning::JudgedRound& round);
 
 /// What happened to one request of a lost round; may be empty.
 [[nodiscard]] std::vector<std::string> round_story(const planning::DesignVerdict& verdict,

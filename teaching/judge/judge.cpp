@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "planning/changing_load.h"
 #include "sim/base/ranges.h"
+#include "teaching/judge/cold_start.h"
 #include "teaching/judge/deciding_step.h"
 #include "teaching/judge/round_hints.h"
 #include "teaching/judge/round_runs.h"
@@ -159,6 +161,60 @@ class DesignJudge {
     }
   }
 
+  /// Nothing if a run was stopped.
+  std::optional<ScaledRuns> run_with_cold_caches(std::size_t index,
+                                                 const std::vector<KeyChange>& changes,
+                                                 JudgedRound& round) {
+    questions::RoundRequest variant{request_.question, index};
+    variant.changes = changes;
+    ScaledRuns scaled{&runs_.scenario(index).plan, &question_.rounds[index].second, round.caches};
+    for (std::size_t cold = 0; cold <= round.caches.size(); ++cold) {
+      if (cold > 0) {
+        variant.cold_caches.push_back(round.caches[cold - 1].ttl_key);
+      }
+      // Each replication may have its hot key on another server, so their mean would hide it.
+      const std::shared_ptr<const RunResult> run =
+          cold == 0 && round.result->replications == 1 && changes.empty()
+              ? round.result
+              : std::make_shared<RunResult>(request_.runner.run(runs_.load(variant), {}, {}));
+      round.events += run == round.result ? 0 : run->events;
+      if (!run->complete) {
+        if (round.verdict != Verdict::kMissed) {
+          round.result = run;
+          decide(round, RoundFlaw::kStopped);
+        }
+        return std::nullopt;
+      }
+      scaled.runs.push_back(run);
+    }
+    return scaled;
+  }
+
+  /// While the work of a part still fades, later stretches replace the run of the round.
+  std::optional<ScaledRuns> measure_work(std::size_t index, JudgedRound& round) {
+    const ScenarioPlan& plan = runs_.scenario(index).plan;
+    std::optional<ScaledRuns> scaled = run_with_cold_caches(index, {}, round);
+    const bool is_steady = plan.keys.timeline.empty() && round.verdict == Verdict::kMet &&
+                           !has_curve_of_load(plan) && highest_load_factor(plan) == 1;
+    for (const int times : {4, 16}) {
+      const std::vector<RealLoad> fading =
+          scaled && is_steady
+              ? fading_loads(
+                    *scaled->runs.front(), real_loads(model_, question_, *scaled), round.busy_max)
+              : std::vector<RealLoad>();
+      if (fading.empty()) {
+        break;
+      }
+      std::optional<ScaledRuns> later =
+          run_with_cold_caches(index, later_measurement(plan, times), round);
+      if (later && !has_faded(fading, real_loads(model_, question_, *later))) {
+        break;  // it was chance
+      }
+      scaled = std::move(later);
+    }
+    return scaled;
+  }
+
   void add_real_loads(std::size_t index, JudgedRound& round) {
     const questions::Round& keys = question_.rounds[index].second;
     double per_second = 0;
@@ -169,27 +225,11 @@ class DesignJudge {
       round.caches =
           real_hit_ratios(model_, machines_, question_, per_second * keys.times.value_or(1));
     }
-    questions::RoundRequest variant{request_.question, index};
-    std::vector<std::shared_ptr<const RunResult>> results;
-    for (std::size_t cold = 0; cold <= round.caches.size(); ++cold) {
-      if (cold > 0) {
-        variant.cold_caches.push_back(round.caches[cold - 1].ttl_key);
-      }
-      // Each replication may have its hot key on another server, so their mean would hide it.
-      results.push_back(
-          cold == 0 && round.result->replications == 1
-              ? round.result
-              : std::make_shared<RunResult>(request_.runner.run(runs_.load(variant), {}, {})));
-      round.events += results.back() == round.result ? 0 : results.back()->events;
-      if (!results.back()->complete) {
-        if (round.verdict != Verdict::kMissed) {
-          round.result = results.back();
-          decide(round, RoundFlaw::kStopped);
-        }
-        return;
-      }
+    const std::optional<ScaledRuns> measured = measure_work(index, round);
+    if (!measured) {
+      return;
     }
-    const ScaledRuns scaled{&runs_.scenario(index).plan, &keys, round.caches, std::move(results)};
+    const ScaledRuns& scaled = *measured;
     round.loads = joined(real_loads(model_, question_, scaled),
                          real_connections(model_, machines_, question_));
     if (question_.edition > 1 && index == peak_round_of(question_)) {

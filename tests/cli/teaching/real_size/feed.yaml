@@ -99,3 +99,25 @@
     components:
       new_posts: {consumers: [{call: fan_out.later, workers: 2000, in_order: false, timeout: 6s}]}
       fan_out: {on: {later: [{wait: 4s}, {call: fan_out.spread}]}}
+- about: An empty feed is rebuilt from the posts, which only the start of a short run needs often
+  round: peak
+  verdict: met
+  says: would be
+  corrected: true
+  change:
+    components:
+      web:
+        on:
+          read:
+            - {call: feeds.newest, first: 10, as: pushed}
+            - branch:
+                - when: pushed.count == 0
+                  steps:
+                    - {call: graph.following, as: followed}
+                    - {call: posts.newest, keys: followed, first: 10, as: page}
+                    - {return: ok, value: page}
+                - steps: []
+            - {call: graph.celebrities, as: stars}
+            - {call: posts.newest, keys: stars, first: 10, as: pulled}
+            - {return: ok, keys: [pushed, pulled], first: 10}
+      posts: {shards: 6, cores: 4}
