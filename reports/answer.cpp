@@ -17,6 +17,7 @@
 #include "reports/event_text.h"
 #include "reports/instance_text.h"
 #include "reports/notice_text.h"
+#include "reports/text/lists.h"
 #include "reports/unseen_harm.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -38,8 +39,9 @@ std::string suffering_text(const RunResult& result) {
       result.operations, {}, [](const OperationResult& one) { return one.tally.error_ratio(); });
   return most == result.operations.end() || most->tally.error_ratio() < kFailedMin
              ? ""
-             : fmt::format(
-                   "{} of {} requests fail", whole_percent(most->tally.error_ratio()), most->name);
+             : fmt::format("{} of {} requests fail",
+                           whole_percent(most->tally.error_ratio()),
+                           before_requests(most->name));
 }
 
 /// True for a line that has no limit, and so only its reason to tell.
@@ -201,7 +203,7 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
   if (const std::optional<double> quantile = text.quantile; quantile && failing) {
     return fmt::format("{} of {} requests fail; {:.6g}% should finish within {}.",
                        percent(*failing),
-                       text.target,
+                       before_requests(text.target),
                        100 * *quantile,
                        limit);
   }
@@ -210,7 +212,7 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
   }
   const std::string value = with_unit(*objective.value, objective.unit);
   if (text.function == "error_rate") {
-    return fmt::format("{} of {} requests fail; {}.", value, text.target, wanted);
+    return fmt::format("{} of {} requests fail; {}.", value, before_requests(text.target), wanted);
   }
   return fmt::format("{} is {}; {}.", text.text, value, wanted);
 }
@@ -287,6 +289,9 @@ Answer verdict_in_words(const RunResult& result) {
   } else if (verdict == Verdict::kMissed) {
     answer = {"MISSED", Colour::kRed, value_and_limit_text(objectives.front()), {}, {}};
     answer.headline += is_one_sample(result) ? " This is one run; other seeds may differ." : "";
+    // Other doubts make a result too hopeful, but a wrong guess can also cause a miss.
+    const std::string guess = doubt_clause(result.notices.only(NoticeCode::kGuessedCall));
+    answer.headline += guess.empty() ? "" : " However, " + guess + ".";
   } else if (verdict == Verdict::kInconclusive) {
     const ExpectationResult& first = objectives.front();
     answer = {"INCONCLUSIVE",

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/text/lists.h"
 #include "sim/base/numbers.h"
 #include "sim/base/units.h"
 #include "sim/stats/episode.h"
@@ -90,7 +91,7 @@ std::string change_text(const Change& change) {
   if (text.function == "error_rate" && !text.target.empty()) {
     return fmt::format("{} of {} requests fail, instead of {}.",
                        with_unit(change.second, change.unit),
-                       text.target,
+                       before_requests(text.target),
                        with_unit(change.first, change.unit));
   }
   return fmt::format("{}: {} instead of {}.",

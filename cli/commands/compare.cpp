@@ -27,6 +27,7 @@
 #include "reports/files/atomic_file.h"
 #include "reports/files/result_folder.h"
 #include "reports/html/comparison_page.h"
+#include "reports/notice_text.h"
 #include "reports/terminal/comparison_summary.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
@@ -180,6 +181,9 @@ int compare(const CompareArguments& arguments) {
   text.steady_seconds = after.values.is_steady ? after.values.measured_seconds : 0;
   const std::string json = reports::comparison_json(text, changes);
   reports::Findings answer = reports::findings_of(text, changes);
+  if (after.result && text.gate.verdict == Verdict::kMet) {
+    answer.qualify(reports::doubt_clause(after.result->notices));
+  }
   explain_incomparable(sides.incomparable, arguments);
   const int saved =
       save(folder,

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/html/run_view.h"
+#include "reports/text/lists.h"
 #include "sim/base/numbers.h"
 
 namespace napkin::reports::html {
@@ -42,14 +43,16 @@ std::string in_words(const ExpectationResult& objective) {
     return objective.text;
   }
   if (const std::optional<double> quantile = text.quantile; quantile && is_most) {
-    words =
-        fmt::format("{:.6g}% of {} requests finish within {}", 100 * *quantile, text.target, limit);
+    words = fmt::format("{:.6g}% of {} requests finish within {}",
+                        100 * *quantile,
+                        before_requests(text.target),
+                        limit);
   } else if (text.function == "error_rate" && is_none) {
     words = fmt::format("No {} request fails", text.target);
   } else if (text.function == "error_rate" && is_most) {
-    words = fmt::format("Less than {} of {} requests fail", limit, text.target);
+    words = fmt::format("Less than {} of {} requests fail", limit, before_requests(text.target));
   } else if (text.function == "error_rate" && objective.comparison.starts_with('>')) {
-    words = fmt::format("More than {} of {} requests fail", limit, text.target);
+    words = fmt::format("More than {} of {} requests fail", limit, before_requests(text.target));
   } else if (text.function == "utilisation" && is_most) {
     words = fmt::format("{} is less than {} busy", text.target, limit);
   } else if (text.function == "lost" && is_none) {

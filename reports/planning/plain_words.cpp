@@ -62,7 +62,7 @@ std::string miss_clause(const ExpectationResult& objective) {
   if (measure.quantile && objective.failed && objective.failed_share) {
     return fmt::format("{} of {} requests fail, which misses {}",
                        percent(*objective.failed_share),
-                       measure.target,
+                       before_requests(measure.target),
                        objective.text);
   }
   if (!objective.value || objective.failed || objective.invalid || measure.text.empty()) {
@@ -79,8 +79,10 @@ std::string miss_clause(const ExpectationResult& objective) {
         "{} is {}, which the runs cannot tell from its limit of {}", measure.text, value, limit);
   }
   return measure.function == "error_rate" && is_most && !measure.since
-             ? fmt::format(
-                   "{} of {} requests fail, against a limit of {}", value, measure.target, limit)
+             ? fmt::format("{} of {} requests fail, against a limit of {}",
+                           value,
+                           before_requests(measure.target),
+                           limit)
              : fmt::format("{} is {}, against a {} of {}",
                            measure.text,
                            value,

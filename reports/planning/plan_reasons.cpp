@@ -11,6 +11,7 @@
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_decision.h"
 #include "reports/planning/search_text.h"
+#include "reports/text/lists.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/fullness.h"
@@ -107,7 +108,7 @@ std::string outage_clause(const SurvivedLoss& loss) {
     return fmt::format("{} leaves {} of {} requests slow or failing until the repair",
                        subject,
                        percent(two_digits(outage.still_harmed)),
-                       outage.harmed_operation);
+                       before_requests(outage.harmed_operation));
   }
   if (outage.failed + outage.slow < 1) {
     return subject + " goes unnoticed";

@@ -11,6 +11,7 @@
 #include "reports/event_text.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/search_text.h"
+#include "reports/text/lists.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -54,7 +55,7 @@ std::string rule_text(const Survival& one) {
       "{}, {} of {} requests still {}. {}",
       when,
       percent(two_digits(outage.unanswered)),
-      outage.operation,
+      before_requests(outage.operation),
       stays_slow(outage) ? "take far longer than before" : "get no answer",
       objective ? "That misses " + objective->text + "."
       : outage.allowed == 0
@@ -293,7 +294,7 @@ void add_outages(const planning::SurvivalReport& report, Findings& answer) {
         "Without {}, {} of {} requests stay far slower than before, which the objectives allow.",
         lost_parts_words(lasting->failure.text()),
         percent(two_digits(lasting->outage.still_harmed)),
-        lasting->outage.harmed_operation));
+        before_requests(lasting->outage.harmed_operation)));
   }
   if (const Survival* const slow = longest_outage(report.cases);
       slow != nullptr && slow->outage.is_long()) {

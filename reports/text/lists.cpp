@@ -12,4 +12,8 @@ std::string listed(const std::vector<std::string>& items, const std::string& las
   return text;
 }
 
+std::string before_requests(const std::string& operation) {
+  return operation == "request" ? "the" : operation;
+}
+
 }  // namespace napkin::reports
