@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "planning/margins/input_name.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
@@ -71,7 +72,15 @@ struct NoFleet {
   friend bool operator==(const NoFleet&, const NoFleet&) = default;
 };
 
-using Finding = std::variant<FullAt, Busiest, Bracket, Burst, Loss, TestedFleet, NoFleet>;
+/// The input that is nearest to turning the verdict. With a factor below 1, it has to be better.
+struct Margin {
+  InputName input;
+  double factor = 1;
+
+  friend bool operator==(const Margin&, const Margin&) = default;
+};
+
+using Finding = std::variant<FullAt, Busiest, Bracket, Burst, Loss, TestedFleet, NoFleet, Margin>;
 
 /// The runs on which a finding rests.
 enum class Runs : std::uint8_t {

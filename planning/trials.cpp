@@ -132,21 +132,31 @@ void Trials::expect(const std::string& work, double events) const {
   }
 }
 
-SizedRun Trials::run_trial(const std::vector<std::string>& settings) {
+SizedRun Trials::run_short(const std::vector<std::string>& settings, int effort) {
   const auto read = [&] { return sized(settings, RunPurpose::kTrial, needs_); };
-  SizedRun trial = run_long_enough(needs_, read, [this](SizedVariant& variant) {
+  SizedRun trial = run_long_enough(needs_, read, [&](SizedVariant& variant) {
     if (variant.size.is_short) {
       expect("A trial", events_of_run(variant.scenario.plan));
     }
-    return run(variant.scenario);
+    return completed(
+        run(variant.scenario, study_with(effort), steering_for(variant.scenario.plan)));
   });
   if (!trial.variant.size.is_affordable) {
     throw SearchStopped(
         {.complete = false, .incomplete_reason = "stopped, because one run would take too long"});
   }
   last_trial_events_ = trial.result.events;
+  return trial;
+}
+
+SizedRun Trials::run_trial(const std::vector<std::string>& settings) {
+  SizedRun trial = run_short(settings, study_.effort);
   trial_sizes_[settings] = trial.variant.size;
   return trial;
+}
+
+SizedRun Trials::run_screen(const std::vector<std::string>& settings) {
+  return run_short(settings, 0);
 }
 
 std::optional<SizedRun> Trials::confirm(const std::vector<std::string>& settings,

@@ -47,6 +47,9 @@ class Trials : public Variants {
   /// was too short, a longer one follows, and later trials begin with that length.
   [[nodiscard]] SizedRun run_trial(const std::vector<std::string>& settings);
 
+  /// The same without further replications, for a search that follows the measured values.
+  [[nodiscard]] SizedRun run_screen(const std::vector<std::string>& settings);
+
   /// The requirements on the length of further runs.
   [[nodiscard]] const RunNeeds& needs() const { return needs_; }
 
@@ -117,6 +120,9 @@ class Trials : public Variants {
 
   [[nodiscard]] const Notices& notices() const { return notices_; }
 
+  /// For a search whose later trials are not about the scenario of the user.
+  void replace_notices(Notices notices) { notices_ = std::move(notices); }
+
   /// The events that a variant may spend on an open verdict.
   [[nodiscard]] std::uint64_t further_events() const {
     return static_cast<std::uint64_t>(study_.effort);
@@ -170,6 +176,7 @@ class Trials : public Variants {
 
   /// The study of a run that confirms an answer. It runs on, unless the user allows no effort.
   [[nodiscard]] Study study_of_confirmation() const;
+  [[nodiscard]] SizedRun run_short(const std::vector<std::string>& settings, int effort);
   [[nodiscard]] Steering steering_for(const ScenarioPlan& plan) const;
   [[nodiscard]] RunResult run(const CompiledScenario& scenario,
                               const Study& study,

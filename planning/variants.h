@@ -85,7 +85,7 @@ class Variants {
   [[nodiscard]] ScenarioPlan whole_plan(const std::vector<std::string>& settings = {}) const;
 
   /// From now on, caches begin as the scenario says, as they do in a load test.
-  void keep_written_caches() { settles_caches_ = false; }
+  void keep_written_caches(bool keeps = true) { settles_caches_ = !keeps; }
 
   /// True if the objectives are those of the scenario.
   [[nodiscard]] bool has_own_objectives() const { return own_objectives_; }

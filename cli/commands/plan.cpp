@@ -26,6 +26,7 @@
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/cost_findings.h"
 #include "reports/planning/fix_findings.h"
+#include "reports/planning/margin_findings.h"
 #include "reports/planning/move_findings.h"
 #include "reports/planning/plan_basis.h"
 #include "reports/planning/search_text.h"
@@ -214,6 +215,17 @@ int plan_data_move(const PlanArguments& arguments) {
                       reports::findings_of(report));
 }
 
+int plan_margins(const PlanArguments& arguments) {
+  planning::Trials trials = plan_trials(arguments);
+  const planning::MarginReport report = planning::find_margins(trials, arguments.target);
+  return print_answer(arguments,
+                      trials,
+                      open_waits_of(trials),
+                      "margins",
+                      report,
+                      reports::findings_of(report, at_planned_load(arguments, trials)));
+}
+
 int plan_availability(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::AvailabilityReport report = planning::find_availability(trials, arguments.target);
@@ -259,6 +271,7 @@ int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = k
                                : !arguments.min.empty()     ? "min"
                                : arguments.fix              ? "fix"
                                : arguments.move             ? "move"
+                               : arguments.margins          ? "margins"
                                : arguments.availability     ? "availability"
                                : !arguments.survive.empty() ? "survive"
                                                             : "whole";
@@ -311,6 +324,7 @@ int plan(PlanArguments arguments) {
          : !arguments.min.empty() ? plan_cost(arguments)
          : arguments.fix          ? plan_fix(arguments)
          : arguments.move         ? plan_data_move(arguments)
+         : arguments.margins      ? plan_margins(arguments)
          : arguments.availability ? plan_availability(arguments)
                                   : plan_survival(arguments);
 }
@@ -343,6 +357,7 @@ Command plan_command() {
   command.add(
       "--availability", &arguments->availability, "Add up the faults of a month; also a condition");
   command.add("--fix", &arguments->fix, "Find changes that meet the objectives");
+  command.add("--margins", &arguments->margins, "Find how wrong each guess may be");
   command.add("--move", &arguments->move, "Plan a resharding, a new node or a new replica");
   command.add("--for",
               &arguments->target,

@@ -18,7 +18,7 @@ bool has_question(const PlanArguments& arguments) {
   const bool is_search = !arguments.max.empty() || !arguments.min.empty() || arguments.fix;
   const int questions = int{!arguments.max.empty()} + int{!arguments.min.empty()} +
                         int{!arguments.survive.empty() && !is_search} + int{arguments.fix} +
-                        int{arguments.move} +
+                        int{arguments.move} + int{arguments.margins} +
                         int{arguments.availability && arguments.min.empty() && !arguments.fix};
   if (questions > 1) {
     refuse_plan("plan expects one question",

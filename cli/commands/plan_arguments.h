@@ -24,6 +24,7 @@ struct PlanArguments {
   std::string prices;             ///< a file
   bool fix = false;
   bool move = false;
+  bool margins = false;
   bool availability = false;
   PlanOutput output;
   std::optional<double> failed_load;  ///< of the real system, by the evidence

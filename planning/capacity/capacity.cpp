@@ -50,6 +50,34 @@ double first_load(const CapacityReport& report) {
   return full ? report.answer.parameter.round(kFirst * full->load) : report.wanted;
 }
 
+/// True if the arrivals, or the users who wait for replies, grow in proportion to the parameter.
+bool scales_load(const Trials& trials, const LoadParameter& parameter) {
+  const auto load_at = [&](double value) {
+    const ScenarioPlan plan = trials.whole_plan(parameter.settings(value));
+    const Traffic peak = Traffic::at_peak(plan);
+    const SystemModel model(plan);
+    double load = 0;
+    for (const Traffic::Source& source : peak.sources()) {
+      load += source.per_second;
+    }
+    for (const LoadShape* const shape : model.loads()) {
+      load += shape->is_closed || shape->is_recorded ? shape->scale.value : 0;
+    }
+    return load;
+  };
+  // A key may refuse one of these values.
+  for (const double times : {2.0, 0.5}) {
+    try {
+      const double other = parameter.round(times * parameter.value());
+      const double growth = load_at(other) / load_at(parameter.value());
+      return std::abs(growth * parameter.value() / other - 1) < 0.25;
+    } catch (const ScenarioError&) {
+      continue;
+    }
+  }
+  return false;
+}
+
 void announce_arithmetic(Trials& trials, CapacityReport& report) {
   const LoadParameter& parameter = report.answer.parameter;
   const SurvivalTest survival(trials, report.conditions.survive);
@@ -65,7 +93,9 @@ void announce_arithmetic(Trials& trials, CapacityReport& report) {
   const bool is_of_loss = left && healthy / left->load < 0.99 * full->load;
   full = is_of_loss ? FullLoad{left->name(), healthy / left->load, "after the worst loss"} : full;
   const std::string load = parameter.text(parameter.round(full->load));
-  trials.announce({.finding = so_far::FullAt{full->state, full->resource, load}});
+  if (report.scales_load) {
+    trials.announce({.finding = so_far::FullAt{full->state, full->resource, load}});
+  }
 }
 
 /// The scenario's own load and the advised one show how the latency rises, if that is cheap. A
@@ -297,7 +327,8 @@ CapacityReport find_capacity(Trials& trials,
       .conditions = conditions,
       .slice = trials.slice(),
       .moves_peaks = trials.moves_peaks(),
-      .has_own_objectives = trials.has_own_objectives()};
+      .has_own_objectives = trials.has_own_objectives(),
+      .scales_load = scales_load(trials, load)};
   announce_arithmetic(trials, report);
   trials.until_stopped([&] {
     const SearchWay way{

@@ -97,6 +97,8 @@ struct CapacityReport {
   double peak_rate = 0;  ///< requests per second at `load()`, if that is a share of a curve; else 0
   std::optional<FullLoad> arithmetic{};
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped
+  /// The arrivals grow with the parameter. Only then does the use of a part show where it is full.
+  bool scales_load = true;
 
   /// The answer: the confirmed load, or the load at which the system recovers if that is lower.
   [[nodiscard]] std::optional<double> load() const;

@@ -10,7 +10,7 @@ namespace napkin::planning {
 
 std::optional<double> CapacityReport::advised_load() const {
   const std::optional<double> most = load();
-  if (!most || limits.empty() || limits.front().busy <= kAdvisedUse) {
+  if (!most || !scales_load || limits.empty() || limits.front().busy <= kAdvisedUse) {
     return std::nullopt;
   }
   const PartLimit& first = limits.front();

@@ -218,7 +218,7 @@ Verdict recovery_of(const RunResult& result,
 
 std::optional<Shortfall> collapse_in_runs(Trials& trials,
                                           const std::vector<std::string>& settings,
-                                          const Burst& burst) {
+                                          const Disturbance& disturbance) {
   constexpr std::uint64_t kEventsEnough = 1'000'000;
   constexpr Duration kLookAfterBurst = 10s;
   constexpr Duration kPatience = 90s;
@@ -227,20 +227,9 @@ std::optional<Shortfall> collapse_in_runs(Trials& trials,
   const Time calm =
       std::chrono::ceil<std::chrono::seconds>(least_run(plan, trials.needs()).warm_up);
   const Time start = calm + 3s;
-  std::vector<std::string> entries;
-  for (const ComponentModel& component : model.components()) {
-    if (can_rise(component)) {
-      const std::string action = fmt::format(R"(set: "{}.{}", to: {:.4f})",
-                                             component.name(),
-                                             component.load->factor_setting,
-                                             burst.times);
-      entries.push_back(entry_text(start, burst.length, action));
-    }
-  }
-  const KeyChange timeline{"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
   const std::vector<std::string> all =
-      joined(settings, settings_of(joined(model.without_spikes(), {timeline})));
-  const Time over = start + burst.length;
+      joined(settings, settings_of(joined(model.without_spikes(), {disturbance.timeline(start)})));
+  const Time over = start + disturbance.length;
   const Duration aftermath = aftermath_of_burst(model);
   std::vector<double> usual;
   bool recovers = false;
@@ -271,19 +260,42 @@ std::optional<Shortfall> collapse_in_runs(Trials& trials,
     return recovers || is_lost ? std::nullopt : std::optional(over + later);
   };
   const Pacing pacing{.first_pause = over + kLookAfterBurst, .next_pause = next};
-  CompiledScenario scenario = trials.load_for(all, {}, calm, pacing.first_pause);
+  CompiledScenario scenario =
+      trials.load_for(all, {.keeps_own_faults = true}, calm, pacing.first_pause);
   scenario.plan.expectations.clear();
-  trials.expect("Testing a burst", burst.times * events_of_run(scenario.plan));
+  trials.expect("Testing the recovery", disturbance.load_times * events_of_run(scenario.plan));
   const RunResult result =
       trials.run_once(scenario, std::numeric_limits<std::int64_t>::max(), &pacing);
   if (recovers) {
     return std::nullopt;
   }
-  return Shortfall{
-      .overload = shortfall_of(result).overload, .burst = burst.length, .run = summary_of(result)};
+  return Shortfall{.overload = shortfall_of(result).overload,
+                   .burst = disturbance.length,
+                   .run = summary_of(result)};
 }
 
 }  // namespace
+
+KeyChange Disturbance::timeline(Time start) const {
+  const std::vector<std::string> entries = collected(actions, [&](const std::string& action) {
+    return entry_text(start, length > 0s ? std::optional(length) : std::nullopt, action);
+  });
+  return {"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
+}
+
+Disturbance disturbance_of(const ScenarioPlan& plan, const Burst& burst) {
+  Disturbance disturbance{.length = burst.length, .load_times = burst.times};
+  const SystemModel model(plan);
+  for (const ComponentModel& component : model.components()) {
+    if (can_rise(component)) {
+      disturbance.actions.push_back(fmt::format(R"(set: "{}.{}", to: {:.5g})",
+                                                component.name(),
+                                                component.load->factor_setting,
+                                                burst.times));
+    }
+  }
+  return disturbance;
+}
 
 bool may_stay_overloaded(const ScenarioPlan& plan, const RunResult& calm) {
   return time_to_tip(SystemModel(plan), calm, true).has_value();
@@ -301,9 +313,15 @@ std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm) 
 std::optional<Shortfall> collapse_after(Trials& trials,
                                         const std::vector<std::string>& settings,
                                         const Burst& burst) {
+  return collapse_after(trials, settings, disturbance_of(trials.whole_plan(settings), burst));
+}
+
+std::optional<Shortfall> collapse_after(Trials& trials,
+                                        const std::vector<std::string>& settings,
+                                        const Disturbance& disturbance) {
   const Variants::WholeSystem whole(trials);
   try {
-    return collapse_in_runs(trials, settings, burst);
+    return collapse_in_runs(trials, settings, disturbance);
   } catch (const ScriptError& error) {
     return trials.failed_in_script("of a burst " + name_of_trial(settings), error);
   }

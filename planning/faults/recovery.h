@@ -18,6 +18,19 @@ struct Burst {
   double times = 2;    ///< relative to the load of the variant
 };
 
+/// Events that begin together, and end after the same time.
+struct Disturbance {
+  std::vector<std::string> actions{};  ///< entries of a timeline without their times
+  Duration length{0};                  ///< 0 for an event that is not undone
+  double load_times = 1;               ///< the load meanwhile, for the estimate of the events
+
+  /// Replaces the timeline of a scenario.
+  [[nodiscard]] KeyChange timeline(Time start) const;
+};
+
+/// It has no actions if no load can rise.
+[[nodiscard]] Disturbance disturbance_of(const ScenarioPlan& plan, const Burst& burst);
+
 /// True if a system may stay overloaded although arithmetic finds room in it: it has consumers, its
 /// attempts may exceed the capacity of a part, its pools exceed a limit on connections, open
 /// requests can fill a memory, or only a run shows the load of a busy resource. `calm` is a run
@@ -28,8 +41,12 @@ struct Burst {
 /// is a run without the burst.
 [[nodiscard]] std::optional<Burst> burst_for(const ScenarioPlan& plan, const RunResult& calm);
 
-/// Runs the variant with a burst instead of its faults and spikes. Nothing if it recovers: it
+/// Runs the variant with a disturbance instead of its faults and spikes. Nothing if it recovers: it
 /// answers as before, or its backlog shrinks.
+[[nodiscard]] std::optional<Shortfall> collapse_after(Trials& trials,
+                                                      const std::vector<std::string>& settings,
+                                                      const Disturbance& disturbance);
+
 [[nodiscard]] std::optional<Shortfall> collapse_after(Trials& trials,
                                                       const std::vector<std::string>& settings,
                                                       const Burst& burst);

@@ -255,6 +255,20 @@ class PlanDetails {
     });
   }
 
+  /// A fleet whose runs do not prove its objectives has no margins.
+  void add_margins(const PlanStep& step) {
+    constexpr std::size_t kMargins = 3;
+    if (step.doubt) {
+      return;
+    }
+    const auto months = plan_.demand.begin();
+    const auto busiest = std::ranges::max_element(
+        months + step.first_month, months + step.last_month + 1, {}, &MonthDemand::peak);
+    plan_.margins =
+        nearest_margins(trials_, at_load(step, plan_.parameter.round(busiest->peak)), kMargins);
+    plan_.month_of_margins = busiest - months;
+  }
+
  private:
   [[nodiscard]] std::vector<std::string> at_load(const PlanStep& step, double load) const {
     return joined(plan_.parameter.settings(load), step.settings);
@@ -430,6 +444,8 @@ WholePlan make_whole_plan(Trials& trials,
     tell("measuring the latency over the load");
     details.add_curve(plan.steps.back());
     blame(places.or_section(places.growth), [&] { details.add_effects(plan.steps.back()); });
+    tell("finding the nearest margins");
+    details.add_margins(plan.steps.front());
     if (!asks_availability && details.measures(unasked)) {
       add_availability();
     }

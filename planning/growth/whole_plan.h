@@ -18,6 +18,7 @@
 #include "planning/cost/exclusions.h"
 #include "planning/faults/availability.h"
 #include "planning/growth/demand.h"
+#include "planning/margins/margins.h"
 #include "planning/search/cost_search.h"
 
 namespace napkin::planning {
@@ -170,6 +171,9 @@ struct WholePlan {
   /// Of the first and the last fleet, each at the load of its last month.
   std::vector<AvailabilityReport> availability{};
   std::vector<AssumptionEffect> effects{};  ///< the strongest first
+  /// The nearest ones of the first fleet, at the highest peak of its months and without a failure.
+  std::vector<Margin> margins{};
+  std::optional<std::int64_t> month_of_margins{};  ///< nothing if they were not searched
   std::vector<PlanTrial> tried{};
   bool has_own_objectives = true;
   SearchEffort effort{};

@@ -12,10 +12,10 @@ namespace napkin::reports {
 
 Json json_of(const planning::CapacityReport& report) {
   const planning::CapacityAnswer& answer = report.answer;
-  const Json::Array parts = collected(report.limits, [](const planning::PartLimit& limit) -> Json {
+  const Json::Array parts = collected(report.limits, [&](const planning::PartLimit& limit) -> Json {
     return Json::Object{{"busy", limit.busy},
                         {"forecast", limit.forecast},
-                        {"full_at", limit.full_at},
+                        {"full_at", report.scales_load ? Json(limit.full_at) : Json()},
                         {"name", limit.name()},
                         {"state", limit.state}};
   });

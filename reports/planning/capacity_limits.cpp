@@ -47,7 +47,7 @@ Table limits_table(const CapacityReport& report, bool has_formulas) {
       {"full at", Table::Align::kRight},
       {"formula", Table::Align::kRight},
       {"", Table::Align::kLeft, 12}};
-  columns.resize(has_formulas ? columns.size() : 3);
+  columns.resize(!report.scales_load ? 2 : has_formulas ? columns.size() : 3);
   Table table(columns);
   std::size_t rows = 0;
   for (const PartLimit& limit : report.limits) {

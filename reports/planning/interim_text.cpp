@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "planning/estimate_lines.h"
+#include "reports/planning/margin_findings.h"
 #include "sim/base/numbers.h"
 
 namespace napkin::reports {
@@ -68,6 +69,15 @@ std::string clause(const so_far::TestedFleet& one) {
 
 std::string clause(const so_far::NoFleet& none) {
   return fmt::format("not even {} is enough", fmt::join(none.largest, ", "));
+}
+
+std::string clause(const so_far::Margin& margin) {
+  return margin.factor < 1 ? fmt::format("the design holds if {} is about {:.2g} times better",
+                                         input_words(margin.input),
+                                         1 / margin.factor)
+                           : fmt::format("the nearest margin is {}, with a factor of about {:g}",
+                                         input_words(margin.input),
+                                         margin.factor);
 }
 
 std::string clause(const planning::CalculatedLoad& load) {

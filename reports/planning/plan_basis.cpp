@@ -14,6 +14,7 @@
 
 #include "planning/cost/price_sources.h"
 #include "reports/planning/availability_findings.h"
+#include "reports/planning/margin_findings.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/plan_decision.h"
 #include "reports/planning/plan_reasons.h"
@@ -80,10 +81,6 @@ Table assumptions_table(const planning::WholePlan& plan) {
 
 void add_effects(const planning::WholePlan& plan, Findings& findings) {
   if (plan.effects.empty()) {
-    findings.say(plan.steps.empty() || !plan.stop_reason.empty()
-                     ? ""
-                     : "No input has a range, such as 6% (4% to 8%), so the plan cannot say which "
-                       "one matters most.");
     return;
   }
   const auto level = [](double share) { return fmt::format("{:.0f}%", 100 * share); };
@@ -169,7 +166,7 @@ Json::Object plan_units(const planning::WholePlan& plan) {
   for (const char* const name : {"confirmed_load", "load", "needed", "peak"}) {
     units.emplace(name, plan.parameter.unit());
   }
-  for (const char* const name : {"at_highest", "at_lowest", "level"}) {
+  for (const char* const name : {"at_highest", "at_lowest", "factor", "level"}) {
     units.emplace(name, "ratio");
   }
   const std::string monthly = plan.currency.unit() + " a month";
@@ -238,6 +235,8 @@ Json json_of(const planning::WholePlan& plan) {
       {"by_arithmetic", guess_json(plan.guess)},
       {"unavailable_from", plan.unavailable ? Json(plan.unavailable->month) : Json()},
       {"incomplete_reason", plan.stop_reason},
+      {"margins", collected(plan.margins, margin_json)},
+      {"margins_month", plan.month_of_margins},
       {"months", std::move(months)},
       {"resources", collected(plan.resources, resource)},
       {"steps", collected(plan.steps, step)},

@@ -13,6 +13,7 @@
 
 #include "reports/html/system_picture.h"
 #include "reports/planning/availability_findings.h"
+#include "reports/planning/margin_findings.h"
 #include "reports/planning/month_charts.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_basis.h"
@@ -88,6 +89,21 @@ void add_outlook(const WholePlan& plan, Findings& answer) {
   for (const planning::ResourceCourse& course : plan.courses) {
     answer.add(std::vector{resource_chart(plan, course)});
   }
+}
+
+void add_margins(const WholePlan& plan, Findings& answer) {
+  if (!plan.month_of_margins) {
+    return;
+  }
+  const std::string when = fmt::format("At the peak of {}, with that month's servers{},",
+                                       plan.keys.month_name(*plan.month_of_margins),
+                                       plan.keys.survive ? " and without a failure" : "");
+  answer.begin_section("How wrong the guesses may be");
+  answer.say(plan.margins.empty()
+                 ? when + " any one of them may be 10 times worse."
+                 : when + " the objectives hold up to about these values, one at a time. " +
+                       measure_first_text(plan.margins));
+  answer.add(margins_table(plan.margins));
 }
 
 std::string resharding_sentence(const WholePlan& plan,
@@ -243,6 +259,7 @@ Findings findings_of(const WholePlan& plan, const Invocation& asked, const std::
   if (plan.today) {
     add_outlook(plan, answer);
   }
+  add_margins(plan, answer);
   if (plan.today || !plan.steps.empty()) {
     add_months(plan, answer);
   }

@@ -11,11 +11,6 @@ namespace napkin {
 
 namespace {
 
-bool is_measured(const ValueInfo& value) {
-  return value.type == ValueType::kQuantity || value.type == ValueType::kLaw ||
-         value.type == ValueType::kFormula;
-}
-
 /// True if `word` comes before `present` among the ranked words. If that is none of them, only the
 /// weakest word is certainly weaker.
 bool is_weaker(const KeyInfo& key, std::string_view word, std::string_view present) {
@@ -88,6 +83,11 @@ bool fits(const LeverMove& move, const KeyInfo& key, const Node& value, bool has
 }
 
 }  // namespace
+
+bool is_measured(const ValueInfo& value) {
+  return value.type == ValueType::kQuantity || value.type == ValueType::kLaw ||
+         value.type == ValueType::kFormula;
+}
 
 bool is_word_for_number(const KeyInfo& key, const Node& value) {
   return key.key_class == KeyClass::kSetting && is_measured(key.value) &&

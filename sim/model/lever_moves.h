@@ -14,6 +14,9 @@ namespace napkin {
                                                 const Node& value,
                                                 bool has_map);
 
+/// True for a quantity, a distribution or a formula.
+[[nodiscard]] bool is_measured(const ValueInfo& value);
+
 /// True for a word such as `never` or `p99` in a setting that also takes a number.
 [[nodiscard]] bool is_word_for_number(const KeyInfo& key, const Node& value);
 

@@ -47,7 +47,30 @@ std::optional<Bound> usual_bound(std::string_view text,
   return bound;
 }
 
-/// The parameters of a distribution that have no unit describe its shape.
+/// The parameters of a distribution that have no unit describe its shape. Counts have no unit
+/// either, but a shape is a small number.
+bool is_shape(const Lever& lever, const Node& node, double value) {
+  constexpr double kShapeMost = 20;
+  return !lever.value.is_scalar() && is_digit(node.text().back()) &&
+         (lever.unit != QuantityKind::kCount || value <= kShapeMost);
+}
+
+void add_numbers(const Lever& lever, const NodeEntry& entry, std::vector<NodeEntry>& numbers) {
+  const Node& node = entry.value;
+  const Parsed<Quantity> number = parse_quantity(node.text(), lever.unit);
+  if (node.is_scalar() && number && number->value > 0 && !is_shape(lever, node, number->value)) {
+    numbers.push_back(entry);
+  }
+  for (const NodeEntry& inner : node.entries()) {
+    add_numbers(lever, inner, numbers);
+  }
+  for (const Node& item : node.items()) {
+    NodeEntry inner = entry;
+    inner.value = item;
+    add_numbers(lever, inner, numbers);
+  }
+}
+
 Node scaled_node(const Lever& lever, const Node& node, double factor, bool is_round) {
   const auto inner = [&](const Node& one) { return scaled_node(lever, one, factor, is_round); };
   if (!node.is_scalar()) {
@@ -65,7 +88,7 @@ Node scaled_node(const Lever& lever, const Node& node, double factor, bool is_ro
                       (lever.unit == QuantityKind::kCount || lever.unit == QuantityKind::kDuration);
   const double half = lever.unit == QuantityKind::kDuration ? 0.5e9 : 0.5;
   const double base = !old ? 0 : old->value == 0 && is_off && is_round ? half : old->value;
-  if (base <= 0 || (!lever.value.is_scalar() && is_digit(node.text().back()))) {
+  if (base <= 0 || is_shape(lever, node, base)) {
     return node;
   }
   // A bandwidth that is written in bytes stays so.
@@ -107,6 +130,8 @@ std::string parameter_behind(const Node& root, const Node& value) {
   return "";
 }
 
+enum class Purpose : std::uint8_t { kRemedies, kMargins };
+
 class LeverFinder {
  public:
   struct Spot {
@@ -115,8 +140,9 @@ class LeverFinder {
     std::string callee{};
   };
 
-  LeverFinder(const ComponentModel& component, std::vector<Lever>& found)
+  LeverFinder(const ComponentModel& component, Purpose purpose, std::vector<Lever>& found)
       : component_(component),
+        purpose_(purpose),
         product_(product_with_library(component.part->node)),
         found_(found) {}
 
@@ -186,6 +212,15 @@ class LeverFinder {
     }
   }
 
+  /// What a scenario says about a partner's sizes and limits is a guess too.
+  [[nodiscard]] bool is_guess(const Lever& lever) const {
+    const bool is_of_partner = !is_in_system(*component_.part) && !component_.load &&
+                               !lever.key.starts_with(component_.key + ".client.");
+    return find_in(component_.fixed_keys, lever.key) == nullptr &&
+           (lever.key_class == KeyClass::kGiven ||
+            (is_of_partner && lever.is_written && lever.key_class != KeyClass::kDesign));
+  }
+
   void add(const Node& value, const KeyInfo& key, const Spot& spot, bool has_map) {
     const ValueInfo& info = key.value;
     Lever lever{.component = component_.name(),
@@ -199,7 +234,7 @@ class LeverFinder {
                 .moves = moves_from(key, value, has_map),
                 .key_class = key.key_class.value_or(KeyClass::kGiven)};
     const ProductValue* const own = value_of_product(spot.declared);
-    if (own != nullptr && !own->range.empty()) {
+    if (own != nullptr && !own->range.empty() && purpose_ == Purpose::kRemedies) {
       lever.lower = usual_bound(own->range.front(), info.unit, lever.lower);
       lever.upper = usual_bound(own->range.back(), info.unit, lever.upper);
     }
@@ -208,6 +243,13 @@ class LeverFinder {
         lever.origin == Origin::kProduct
             ? find_in(product_.settings, value.mark().file(), &OwnSetting::name) != nullptr
             : lever.origin != Origin::kDefault;
+    lever.is_cpu_time = info.unit == QuantityKind::kDuration && key.help.contains("CPU time");
+    if (purpose_ == Purpose::kMargins) {
+      if (value && is_measured(info) && !lever.is_word && is_guess(lever)) {
+        found_.push_back(std::move(lever));
+      }
+      return;
+    }
     // Whether a product can behave otherwise is known only if it has a name for the setting.
     const bool is_nature =
         !product_.values.empty() && !lever.is_written && (own == nullptr || own->setting.empty());
@@ -242,6 +284,7 @@ class LeverFinder {
   }
 
   const ComponentModel& component_;
+  Purpose purpose_;
   Product product_;
   std::vector<Lever>& found_;
 };
@@ -275,7 +318,7 @@ bool is_lacked_by_caller(const SystemModel& model, const Lever& lever) {
 }
 
 /// The keys of the timeline's actions, such as the rate of a resharding.
-void add_actions(const SystemModel& model, std::vector<Lever>& found) {
+void add_actions(const SystemModel& model, Purpose purpose, std::vector<Lever>& found) {
   const Node timeline = model.plan().root.at("timeline");
   for (std::size_t index = 0; index < timeline.items().size(); ++index) {
     const Node& entry = timeline.items()[index];
@@ -289,7 +332,7 @@ void add_actions(const SystemModel& model, std::vector<Lever>& found) {
     }
     for (const PartAction& action : ComponentKinds::find(owner->part->kind)->actions()) {
       if (order.ends_with("." + action.name)) {
-        LeverFinder(*owner, found)
+        LeverFinder(*owner, purpose, found)
             .read_map(entry.at("with") ? entry.at("with") : Node::map({}, entry.mark()),
                       action.keys(),
                       {fmt::format("timeline[{}].with", index), "." + action.name});
@@ -368,6 +411,37 @@ void name_parameters(const Node& root, std::vector<Lever>& levers) {
   }
 }
 
+std::vector<Lever> levers_for(const SystemModel& model, Purpose purpose) {
+  std::vector<Lever> found;
+  std::set<std::string> entries;
+  for (const ComponentModel& component : model.components()) {
+    const ComponentKind* const kind = ComponentKinds::find(component.part->kind);
+    const bool is_test = owner_of(*component.part) == PartOwner::kTest;
+    if (kind == nullptr || is_test || !entries.insert(component.key).second) {
+      continue;
+    }
+    const std::size_t first = found.size();
+    LeverFinder(component, purpose, found)
+        .read_map(component.part->node, kind->keys(), {component.key});
+    // Only its owner could change a partner. The section `client` describes our side.
+    for (std::size_t index = first;
+         !is_in_system(*component.part) && !component.load && index < found.size();
+         ++index) {
+      found[index].key_class = found[index].key.starts_with(component.key + ".client.")
+                                   ? found[index].key_class
+                                   : KeyClass::kGiven;
+    }
+  }
+  std::erase_if(found, [&model](const Lever& one) {
+    return is_overruled(model, one) || is_lacked_by_caller(model, one);
+  });
+  add_actions(model, purpose, found);
+  add_surroundings(model.plan().root, found);
+  add_zones(model.plan().root, found);
+  name_parameters(model.plan().root, found);
+  return found;
+}
+
 }  // namespace
 
 std::string Lever::text() const {
@@ -386,39 +460,29 @@ std::string Lever::toggled(std::string_view member) const {
   return fmt::format("[{}]", fmt::join(members, ", "));
 }
 
+NodeEntry Lever::leading_number() const {
+  std::vector<NodeEntry> numbers;
+  NodeEntry whole;
+  whole.value = value;
+  add_numbers(*this, whole, numbers);
+  NodeEntry first = numbers.empty() ? NodeEntry() : numbers.front();
+  first.key = numbers.size() > 1 ? first.key : "";
+  return first;
+}
+
 std::string Lever::scaled(double factor, bool is_round) const {
   const std::string result = unquoted(scaled_node(*this, value, factor, is_round));
   return result == text() ? "" : result;
 }
 
 std::vector<Lever> levers_of(const SystemModel& model) {
-  std::vector<Lever> found;
-  std::set<std::string> entries;
-  for (const ComponentModel& component : model.components()) {
-    const ComponentKind* const kind = ComponentKinds::find(component.part->kind);
-    const bool is_test = owner_of(*component.part) == PartOwner::kTest;
-    if (kind == nullptr || is_test || !entries.insert(component.key).second) {
-      continue;
-    }
-    const std::size_t first = found.size();
-    LeverFinder(component, found).read_map(component.part->node, kind->keys(), {component.key});
-    // Only its owner could change a partner. The section `client` describes our side.
-    for (std::size_t index = first;
-         !is_in_system(*component.part) && !component.load && index < found.size();
-         ++index) {
-      found[index].key_class = found[index].key.starts_with(component.key + ".client.")
-                                   ? found[index].key_class
-                                   : KeyClass::kGiven;
-    }
-  }
-  std::erase_if(found, [&model](const Lever& one) {
-    return is_overruled(model, one) || is_lacked_by_caller(model, one);
-  });
-  add_actions(model, found);
-  add_surroundings(model.plan().root, found);
-  add_zones(model.plan().root, found);
-  name_parameters(model.plan().root, found);
-  return found;
+  return levers_for(model, Purpose::kRemedies);
+}
+
+std::vector<Lever> givens_of(const SystemModel& model) {
+  std::vector<Lever> givens = levers_for(model, Purpose::kMargins);
+  std::erase_if(givens, [](const Lever& one) { return one.key_class != KeyClass::kGiven; });
+  return givens;
 }
 
 }  // namespace napkin

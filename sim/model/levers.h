@@ -24,10 +24,11 @@ struct Lever {
   QuantityKind unit = QuantityKind::kNumber;
   std::optional<Bound> lower{};
   std::optional<Bound> upper{};
-  std::vector<LeverMove> moves{};  ///< those that fit its value; at least one
+  std::vector<LeverMove> moves{};  ///< those that fit its value; in `levers_of`, at least one
   KeyClass key_class = KeyClass::kGiven;
   bool is_word = false;     ///< such as `never` or `p99`, in the place of a number
   bool is_written = false;  ///< by the user, also under the product's own name
+  bool is_cpu_time = false;
 
   /// What a user would write before the `=` of `--set`.
   [[nodiscard]] const std::string& name() const { return parameter.empty() ? key : parameter; }
@@ -43,6 +44,10 @@ struct Lever {
   /// The list without `member` if it has it, and else with it.
   [[nodiscard]] std::string toggled(std::string_view member) const;
 
+  /// The first number that `scaled` changes, with its key if a distribution has several. Without a
+  /// value for a formula, a word or a file.
+  [[nodiscard]] NodeEntry leading_number() const;
+
   /// The value times `factor`, within its bounds; with `is_round`, the nearest round one. A
   /// distribution keeps its shape. Empty if that changes nothing.
   [[nodiscard]] std::string scaled(double factor, bool is_round = true) const;
@@ -50,5 +55,9 @@ struct Lever {
 
 /// In the order of the scenario. Values that a product fixes are left out.
 [[nodiscard]] std::vector<Lever> levers_of(const SystemModel& model);
+
+/// The givens that have a number, a formula or a distribution, also those without `moves`. Only the
+/// bounds of their keys limit them.
+[[nodiscard]] std::vector<Lever> givens_of(const SystemModel& model);
 
 }  // namespace napkin

@@ -197,6 +197,12 @@ add_test(NAME CommandLine.PlansWithConditionsAndDeadEnds
 add_test(NAME CommandLine.BillsFixesAndPlansAgreeWithArithmetic
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/one_search.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate CommandLine.BillsFixesAndPlansAgreeWithArithmetic)
+add_test(NAME Margins.AreThoseOfTheory
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/margins.py $<TARGET_FILE:napkin>)
+add_test(NAME Generated.MarginsHoldForOtherSeeds
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generators/true_margins.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Margins.AreThoseOfTheory)
+napkin_set_tier(long Generated.MarginsHoldForOtherSeeds)
 add_test(NAME Availability.SumIsThatOfARunInFiveSystems
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin>)
 napkin_set_tier(long Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
