@@ -9,7 +9,7 @@ import type {Board} from './board.ts';
 import {deliveryMeanings} from './deliveries.ts';
 import type {Part} from './design.ts';
 import type {Draft} from './draft.ts';
-import {stuckMoves} from './harm.ts';
+import {lastingFaults, stuckMoves} from './harm.ts';
 import type {Loop} from './loops.ts';
 import {beforeStore, fallbacksOf} from './meanings.ts';
 import {removeArrow} from './replacing.ts';
@@ -108,8 +108,9 @@ export function curesOf(board: Board, result: Result): Cure[] {
   const loadOf = (part: Part) =>
     Math.max(1, ...result.overloads.filter(one => design.partInResult(one.component) === part).map(({load}) => load));
   const full = partsOf([...result.overloads, ...result.causes.filter(({kind}) => kind === 'resource')]);
-  const lost = partsOf(result.timeline.filter(({text, planned}) => !planned
-    && result.overloads.some(({cause}) => cause === text)).map(({target}) => ({component: target})));
+  const faults = result.timeline.filter(event => !event.planned
+    && result.overloads.some(({cause}) => cause === event.text || lastingFaults(result).includes(event)));
+  const lost = partsOf(faults.map(({target}) => ({component: target})));
   return [...partsOf(result.causes).flatMap(part => fallbackFrom(board, part)),
     ...lost.flatMap(part => spareFor(board, part)),
     ...full.flatMap(part => [...cacheBefore(board, part), ...readReplicas(board, part, loadOf(part))]),

@@ -44,6 +44,9 @@ const timeOf = (nanoseconds: number) => moment(nanoseconds / 1e9, 1);
 
 export const isMissed = ({expectations}: Result): boolean => expectations.some(({verdict}) => verdict === 'missed');
 export const stuckMoves = ({moves}: Result): Result['moves'] => moves.filter(move => move.never_ends);
+/** The faults that last to the end of the run. */
+export const lastingFaults = ({timeline}: Result): Result['timeline'] =>
+  timeline.filter(({happened, verb, until_ns: until}) => happened && verb in DEEDS && until === null);
 export const failsByOverload = (result: Result): boolean => result.overloads.length > 0 && failingOf(result).length > 0;
 
 export const meetsAll = ({expectations}: Result): boolean =>
@@ -110,8 +113,11 @@ function excessText(overload: Result['overloads'][number], names: Names): string
 
 function overloadText(overload: Result['overloads'][number], result: Result, names: Names): string {
   const fault = result.timeline.find(({text, planned}) => text === overload.cause && !planned);
-  return `${fault ? `${eventText(fault, names)}. Since then, work` : 'Work'} piles up, `
-    + `because ${excessText(overload, names)}.`;
+  // A fault may have taken the reserve away, although only a later load began the overload.
+  const other = lastingFaults(result).at(-1);
+  const opening = fault ? `${eventText(fault, names)}. Since then, work`
+    : other ? `${eventText(other, names)}. Now work` : 'Work';
+  return `${opening} piles up, because ${excessText(overload, names)}.`;
 }
 
 function faultText(event: Result['timeline'][number], result: Result, names: Names): string {

@@ -7,8 +7,11 @@ import {figuresOf, limitsAsWished} from './harm.ts';
 
 export function scoreOf(result: Result): ComponentChild {
   const {p99, isOfSuccesses, errors, outage, backlog} = figuresOf(result);
-  const figure = (name: string, value: string) => h('span', {'data-figure': name}, `${name} `, h('b', {}, value));
+  const figure = (name: string, value: string, label = name) =>
+    h('span', {'data-figure': name}, `${label} `, h('b', {}, value));
   return [p99 > 0 && figure(isOfSuccesses ? 'p99 of successes' : 'p99', duration(p99)),
     errors !== undefined && figure(limitsAsWished(result) ? 'refused' : 'errors', percent(errors)),
-    outage > 0 ? figure('outage', duration(outage)) : backlog > 0 && figure('backlog', withPrefix(backlog))];
+    // A box shows the backlog of all its servers.
+    outage > 0 ? figure('outage', duration(outage))
+      : backlog > 0 && figure('backlog', withPrefix(backlog), 'backlog at the bottleneck')];
 }

@@ -36,7 +36,8 @@ export interface Result {
   overloads: {component: string, address: string, resource: string, arrivals_per_s: number, capacity_per_s: number,
     waiting: number, load: number, cause: string}[];
   moves: {component: string, kind: string, seconds_left: number | null, never_ends: boolean}[];
-  timeline: {text: string, verb: string, target: string, since_ns: number, happened: boolean, planned: boolean}[];
+  timeline: {text: string, verb: string, target: string, since_ns: number, until_ns: number | null, happened: boolean,
+    planned: boolean}[];
   causes: Cause[];
 }
 

@@ -87,6 +87,7 @@ run: {seed: 1, duration: 20s}
 task('the figure of one server says so, and the panel has the figure of its box', async user => {
   assert.equal((await user.beginWith(UNEVEN)).verdict, 'Overloaded');
   await user.see('#goals', /Objectives: 0(?! of)/);
+  await user.see('[data-figure=backlog]', 'backlog at the bottleneck');
   await user.click('Why?');
   await user.see('#remedies > b', /the busiest server of mail gets 1[012]\d\/s of the messages of jobs/);
   await user.open('mail');
@@ -113,6 +114,26 @@ task('a cache without a fallback gets one from its arrow, or as a remedy', async
   await user.look('fallback');
   await user.page.locator('.remedy').first().click();
   await user.see('#contrast .after [data-of=outage]', 'none');
+});
+
+const LATE_FLOOD = `napkin: 1
+name: Late flood
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, key: {zipf: {n: 1k}}, calls: web.get}
+  web:
+    kind: service
+    on: {get: [{call: memo.get, not_found: [{call: rows.read}, {call: memo.put}], otherwise: [{call: rows.read}]}]}
+  memo: {kind: cache, warm: settled}
+  rows: {kind: sql, cores: 1}
+run: {seed: 1, duration: 20s}
+timeline: [{at: 3s, kill: "memo[0]"}, {at: 9s, set: users.rate, to: 700/s}]
+`;
+
+task('a dead cache is named, and gets a second server, also if only a later load floods its store', async user => {
+  await user.beginWith(LATE_FLOOD);
+  await user.click('Why?');
+  await user.see('#remedies > b', /the only server of memo died\. Now work piles up, because .* of rows/);
+  await user.see('.remedy', 'Give memo 2 servers');
 });
 
 task('a move is followed to its end, and changes the price', async user => {
