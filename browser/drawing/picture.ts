@@ -24,7 +24,7 @@ import {isUnused} from './needs.ts';
 import {slipView} from './notes.ts';
 import {openedView} from './opened.ts';
 import {replyBefore, replyInWords} from './replies.ts';
-import {keysIn, textIn, wordsOf} from './values.ts';
+import {keysIn, listIn, textIn, wordsOf} from './values.ts';
 
 const WARM = 0.6;
 const FULL = 0.8;
@@ -68,7 +68,8 @@ function captionOf(design: Design, {parts, isGroup}: Box): string {
   if (part.path.length === 0) return part.id === USERS ? '' : 'given';
   const kind = wordsOf(design.withParameter(textIn(part.keys.like)) || part.kind);
   const rate = Object.values(keysIn(part.keys.arrivals)).map(one => design.withParameter(textIn(one)))[0];
-  if (/^\d/.test(rate ?? '')) return rate;
+  const changes = listIn(design.data.timeline).some(event => textIn(keysIn(event).set).startsWith(`${part.id}.rate`));
+  if (/^\d/.test(rate ?? '')) return changes ? `${rate} at first` : rate;
   if (part.holder) return `${kind} in ${part.holder.name}`;
   return [kind !== wordsOf(part.name) && kind, sizeOf(design, part)].filter(Boolean).join(', ');
 }

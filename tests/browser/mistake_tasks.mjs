@@ -105,6 +105,7 @@ task('the error of a script is marked at its line, and the right script has no o
   assert.equal(await user.page.locator('#mistakes li, .cm-lintRange-error').count(), 0);
   await user.click('Show our solution');
   assert.equal((await user.after(() => user.click('Write it into the scenario'))).verdict, 'Met');
+  await user.see('[data-box=users] .kind', '50/s at first');
   await user.see('[data-figure=refused]', /8\d/);
   assert.ok(!await isShown(user, '#why') && !await isShown(user, '[data-figure=outage], [data-of=outage]'));
   await user.look('bucket');
