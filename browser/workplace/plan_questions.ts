@@ -29,6 +29,14 @@ const load: PlanQuestion = {
   },
 };
 
+const margins: PlanQuestion = {
+  label: 'Find the margins',
+  about: 'napkin makes each guess worse, such as the load or a CPU time, until an objective is missed. It tells which '
+    + 'one to measure first.',
+  choices: ({data}) => listIn(data.timeline).length === 0 ? [['of all guesses', ['--margins']]]
+    : [['with the events', ['--margins']], ['without the events', ['--margins', '--set=timeline=[]']]],
+};
+
 const failure: PlanQuestion = {
   label: 'Try the loss of',
   about: 'napkin kills one part after the other, and tells whether service returns, and after how long.',
@@ -65,4 +73,4 @@ const move: PlanQuestion = {
 };
 
 /** By the ids of their buttons. */
-export const PLAN_QUESTIONS = {'ask-load': load, 'ask-failure': failure, 'ask-move': move};
+export const PLAN_QUESTIONS = {'ask-load': load, 'ask-margins': margins, 'ask-failure': failure, 'ask-move': move};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planning/first_answers.h"
+#include "planning/settled_start.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::planning {
@@ -38,17 +39,6 @@ std::optional<double> first_factor(double farthest,
     (is_too_much(middle) ? high : low) = middle;
   }
   return high;
-}
-
-Margin margin_at(const MarginInput& input, double factor) {
-  InputValue value = input.at(factor);
-  return {input.name,
-          input.written,
-          std::move(value.text),
-          value.factor,
-          input.grows,
-          input.is_of_rest,
-          std::move(value.settings)};
 }
 
 }  // namespace
@@ -134,6 +124,18 @@ std::optional<double> EdgeTrials::likely_edge(const MarginInput& input, double f
       return true;
     }
   });
+}
+
+Margin EdgeTrials::margin_at(const MarginInput& input, double factor) const {
+  const InputValue value = input.at(factor);
+  return {input.name,
+          input.written,
+          value.text,
+          value.factor,
+          input.grows,
+          input.is_of_rest,
+          value.settings,
+          settled_sizes(trials_.whole_plan(joined(settings_, value.settings)))};
 }
 
 Margin EdgeTrials::find_edge(const MarginInput& input, double low, double high) {

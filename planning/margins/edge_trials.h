@@ -66,6 +66,8 @@ class EdgeTrials {
  private:
   using Outcomes = std::map<std::vector<std::string>, Outcome>;
 
+  [[nodiscard]] Margin margin_at(const MarginInput& input, double factor) const;
+
   Trials& trials_;
   std::vector<std::string> settings_;
   Outcomes screened_;

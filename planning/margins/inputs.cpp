@@ -1,5 +1,6 @@
 // A key declares the direction in which it helps, and the other one does harm. A share or a number
 // of keys declares none, so arithmetic shows which direction raises the load of some resource.
+// If neither does, a number of keys or rows only grows, and other inputs are tried both ways.
 
 #include "planning/margins/inputs.h"
 
@@ -50,9 +51,10 @@ MarginInput input_of_number(const Lever& lever, bool grows) {
   const NodeEntry number = lever.leading_number();
   leading.value = number.value;
   const std::string label = number.key.empty() ? "" : number.key + " ";
+  const std::string noun = lever.key.ends_with(".key") && label.empty() ? " keys" : "";
   const double written = number_in(leading.text(), lever.unit).value();
   return {.name = name_of_given(lever),
-          .written = label + leading.text(),
+          .written = label + leading.text() + noun,
           .grows = grows,
           .at = [=](double factor) -> InputValue {
             double times = grows ? factor : 1 / factor;
@@ -62,11 +64,11 @@ MarginInput input_of_number(const Lever& lever, bool grows) {
             const std::string whole = lever.scaled(times, false);
             const std::string text = leading.scaled(times, false);
             if (whole.empty() || text.empty()) {
-              return {.text = label + leading.text()};
+              return {.text = label + leading.text() + noun};
             }
             times = number_in(text, lever.unit).value() / written;
             return {{KeyChange{lever.name(), whole}.text()},
-                    label + text,
+                    label + text + noun,
                     grows ? times : 1 / std::max(times, 1 / kFarthestFactor)};
           }};
 }
@@ -122,19 +124,25 @@ MarginInput input_of_load(const LoadParameter& load) {
           }};
 }
 
-/// The load of one group of users among several.
-MarginInput input_of_users(const ComponentModel& users) {
+/// The load of one group of users among several. `rate` is 0 if they wait for their replies.
+MarginInput input_of_users(const ComponentModel& users, double rate) {
   const LoadShape& load = users.load.value();
+  const auto at = [key = load.scale_key, scale = load.scale, rate](double factor) -> InputValue {
+    const double exact = round_to_digits(scale.value * factor, 3);
+    const Quantity value =
+        factor == 1
+            ? scale
+            : make_quantity(scale.kind, is_whole(scale.kind) ? std::max(1.0, exact) : exact);
+    const double times = value.value / scale.value;
+    return {
+        times == 1 ? std::vector<std::string>() : std::vector{key + "=" + format_quantity(value)},
+        rate > 0 ? format_quantity(QuantityKind::kRate, round_to_digits(rate * times, 3))
+                 : format_quantity(value),
+        times};
+  };
   return {.name = {.sort = Sort::kLoad, .path = load.scale_key, .component = users.key},
-          .written = format_quantity(load.scale),
-          .at = [key = load.scale_key, scale = load.scale](double factor) -> InputValue {
-            const double exact = round_to_digits(scale.value * factor, 3);
-            const Quantity value =
-                make_quantity(scale.kind, is_whole(scale.kind) ? std::max(1.0, exact) : exact);
-            const std::string text = format_quantity(value);
-            return factor == 1 ? InputValue{.text = format_quantity(scale)}
-                               : InputValue{{key + "=" + text}, text, value.value / scale.value};
-          }};
+          .written = at(1).text,
+          .at = at};
 }
 
 MarginInput all_together(const std::vector<MarginInput>& times) {
@@ -192,12 +200,17 @@ class InputFinder {
     if (const std::optional<LoadParameter> load = LoadParameter::find(plan_, "load", none)) {
       found_.single.push_back(input_of_load(*load));
     }
+    const Traffic peak = Traffic::at_peak(plan_);
     std::set<std::string> keys;
     for (const ComponentModel& users : model_.components()) {
       if (model_.loads().size() > 1 && users.load && !users.load->scale_key.empty() &&
           users.load->scale.value > 0 && owner_of(*users.part) != PartOwner::kTest &&
           keys.insert(users.load->scale_key).second) {
-        found_.single.push_back(input_of_users(users));
+        double rate = 0;
+        for (const Traffic::Source& source : peak.sources()) {
+          rate += model_.of(*source.part).key == users.key ? source.per_second : 0;
+        }
+        found_.single.push_back(input_of_users(users, rate));
       }
     }
   }
@@ -280,7 +293,8 @@ class InputFinder {
       const bool second_harms = raises_a_load(second);
       if (second_harms && !first_harms) {
         ways = {second};
-      } else if (second_harms || (!first_harms && lever.unit != QuantityKind::kCount)) {
+      } else if (second_harms ||
+                 (!first_harms && (less_helps || lever.unit != QuantityKind::kCount))) {
         ways.push_back(second);
         ways.front().is_alone = ways.back().is_alone = true;
       }

@@ -21,6 +21,7 @@ namespace {
 /// So many margins are always confirmed. Further ones are, until the search has used these events.
 constexpr std::size_t kAlwaysConfirmed = 3;
 constexpr std::uint64_t kEventsOfConfirmations = 25'000'000;
+constexpr double kErrorOfShortRuns = 1.3;
 
 class MarginSearch {
  public:
@@ -78,8 +79,14 @@ class MarginSearch {
     std::vector<Margin>& all = found_.nearest;
     while (true) {
       const auto open = std::ranges::find(all, false, &Margin::is_confirmed);
-      if (open == all.end() || (std::cmp_greater_equal(open - all.begin(), kAlwaysConfirmed) &&
-                                trials_.effort().events > kEventsOfConfirmations)) {
+      if (open == all.end()) {
+        return;
+      }
+      // Short runs may be too hopeful, and the answer promises that no margin is nearer.
+      const bool may_be_first =
+          options_.holds && open->factor < kErrorOfShortRuns * all.front().factor;
+      if (std::cmp_greater_equal(open - all.begin(), kAlwaysConfirmed) && !may_be_first &&
+          trials_.effort().events > kEventsOfConfirmations) {
         return;
       }
       const auto input = std::ranges::find_if(inputs_.single, [&](const MarginInput& one) {
@@ -121,10 +128,17 @@ class MarginSearch {
   }
 
   [[nodiscard]] bool turns(const std::vector<std::string>& changes) {
-    const auto outcome = [&] {
-      return options_.count > 0 ? edges_.screen(changes) : edges_.judge(changes);
-    };
-    return !changes.empty() && outcome().judged.holds != options_.holds;
+    if (changes.empty()) {
+      return false;
+    }
+    if (options_.count > 0) {
+      return !edges_.screen(changes).judged.holds;
+    }
+    const LoadTrial judged = edges_.judge(changes).judged;
+    // Good values alone do not show that an input is harmless.
+    const bool is_open = options_.holds && judged.holds && judged.verdict != Verdict::kMet;
+    return is_open ? edges_.confirm(changes).judged.verdict != Verdict::kMet
+                   : judged.holds != options_.holds;
   }
 
   [[nodiscard]] Margin find_edge(const MarginInput& input, double far) {

@@ -22,6 +22,8 @@ struct Margin {
   bool grows = true;        ///< see MarginInput
   bool is_of_rest = false;  ///< likewise
   std::vector<std::string> settings{};
+  std::vector<std::string>
+      settled{};              ///< the sizes with which autoscaled fleets begin at that value
   bool is_confirmed = false;  ///< by a full run with other seeds; else only short runs speak for it
   Shortfall beyond{};         ///< at the nearest value that does not hold
   std::string beyond_value{};  ///< that value, like `value`
@@ -43,7 +45,7 @@ struct MarginReport {
   bool has_search = false;                   ///< false if the design is too close to its limit
   InputMargins inputs{};
   std::vector<FaultMargin> faults{};
-  std::vector<std::string> settled{};  ///< the sizes with which autoscaled fleets began
+  std::vector<std::string> settled{};  ///< the sizes with which autoscaled fleets began as written
   bool has_own_objectives = true;
   std::string stop_reason{};  ///< empty if the search has ended by itself
   std::optional<Guess> best_so_far{};

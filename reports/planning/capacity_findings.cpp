@@ -136,18 +136,19 @@ std::string recovery_text(const CapacityReport& report) {
 }
 
 /// The one figure to plan with, if that is less than the system handles.
-std::string advised_load_text(const CapacityReport& report) {
+std::string advised_load_text(const CapacityReport& report, const std::string& name) {
   const std::optional<double> load = advised_load(report);
   const std::string state = load ? report.limits.front().state : "";
-  return load ? fmt::format("Plan for at most {} to be safe, with {} {} busy{}.{}",
-                            report.answer.parameter.text(*load),
-                            resource_words(report.limits.front().name()),
-                            whole_percent(kAdvisedUse),
-                            state.empty() ? "" : " " + state,
-                            *load < report.wanted && report.verdict() == Verdict::kMet
-                                ? " The present load is already above that, so little room is left."
-                                : "")
-              : "";
+  return load
+             ? fmt::format("Plan for at most {} to be safe, with {} {} busy{}.{}",
+                           (name == "load" ? "" : name + "=") + report.answer.parameter.text(*load),
+                           resource_words(report.limits.front().name()),
+                           whole_percent(kAdvisedUse),
+                           state.empty() ? "" : " " + state,
+                           *load < report.wanted && report.verdict() == Verdict::kMet
+                               ? " The present load is already above that, so little room is left."
+                               : "")
+             : "";
 }
 
 /// Gives a share of the written load a meaning.
@@ -327,7 +328,7 @@ Findings findings_of(const CapacityReport& report,
     return answer;
   }
   answer_capacity(report, name, answer);
-  answer.say(advised_load_text(report));
+  answer.say(advised_load_text(report, name));
   answer.say(peak_rate_text(report));
   if (report.recovery && report.recovery->too_high) {
     answer.say(recovery_text(report));

@@ -82,7 +82,7 @@ void answer_for_met(const MarginReport& report, Findings& answer) {
           : fmt::format("The design holds unless one guess is wrong by more than a factor of "
                         "{}.",
                         factor_text(first.factor)));
-  answer.say(beyond_text(first));
+  answer.say(beyond_text(*planning::margin_to_measure(margins)));
 }
 
 void answer_for_unmet(const MarginReport& report, Findings& answer) {
@@ -164,7 +164,9 @@ void add_inputs(const MarginReport& report, Findings& answer) {
                  ? "All CPU times together may be 10 times as long."
                  : "");
   for (const Margin& one : inputs.nearest) {
-    answer.note(&one == &inputs.nearest.front() ? "" : beyond_text(one));
+    const bool is_told =
+        report.written == Verdict::kMet && &one == planning::margin_to_measure(inputs.nearest);
+    answer.note(is_told ? "" : beyond_text(one));
   }
   if (!inputs.far.empty()) {
     answer.note(fmt::format("These inputs do not turn the verdict: {}.", listed(inputs.far)));
@@ -173,6 +175,11 @@ void add_inputs(const MarginReport& report, Findings& answer) {
     answer.caveat(fmt::format("napkin cannot scale {}, so {} no margin here.",
                               listed(inputs.fixed),
                               inputs.fixed.size() == 1 ? "it has" : "they have"));
+  }
+  if (std::ranges::any_of(rows, [](const Margin& one) { return !one.settled.empty(); })) {
+    answer.caveat(
+        "Each run began with the size that its autoscaler would have reached. A sudden change has "
+        "less margin, because new servers take time.");
   }
   if (!rows.empty()) {
     answer.label("Basis", "each row has the other inputs as written");
@@ -189,7 +196,7 @@ void add_next(const MarginReport& report, const Invocation& asked, Findings& ans
   } else if (first != nullptr) {
     answer.next(first->input.sort == Sort::kCpuTime
                     ? "napkin help calibrate"
-                    : asked.command("check", joined(report.settled, first->settings)));
+                    : asked.command("check", joined(first->settings, first->settled)));
   }
 }
 

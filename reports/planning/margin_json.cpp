@@ -14,7 +14,7 @@ namespace {
 Json disturbance_json(const planning::FaultMargin& fault) {
   static constexpr std::array kKinds{"pause", "slow", "spike", "empty_cache"};
   const auto seconds = [](std::optional<Duration> length) {
-    return length ? Json(to_seconds(*length)) : Json();
+    return length ? Json(round_to_digits(to_seconds(*length), 6)) : Json();
   };
   return Json::Object{{"amount", fault.amount > 0 ? Json(fault.amount) : Json()},
                       {"collapses_after", seconds(fault.collapses)},
@@ -30,7 +30,7 @@ Json margin_json(const planning::Margin& margin) {
                       {"confirmed", margin.is_confirmed},
                       {"factor", round_to_digits(margin.factor, 4)},
                       {"input", margin.input.path},
-                      {"settings", margin.settings},
+                      {"settings", joined(margin.settings, margin.settled)},
                       {"value", margin.value},
                       {"written", margin.written}};
 }

@@ -234,7 +234,10 @@ class LeverFinder {
                 .moves = moves_from(key, value, has_map),
                 .key_class = key.key_class.value_or(KeyClass::kGiven)};
     const ProductValue* const own = value_of_product(spot.declared);
-    if (own != nullptr && !own->range.empty() && purpose_ == Purpose::kRemedies) {
+    if (purpose_ == Purpose::kMargins) {
+      lever.lower = info.lower;
+      lever.upper = info.upper;
+    } else if (own != nullptr && !own->range.empty()) {
       lever.lower = usual_bound(own->range.front(), info.unit, lever.lower);
       lever.upper = usual_bound(own->range.back(), info.unit, lever.upper);
     }
@@ -416,7 +419,10 @@ std::vector<Lever> levers_for(const SystemModel& model, Purpose purpose) {
   std::set<std::string> entries;
   for (const ComponentModel& component : model.components()) {
     const ComponentKind* const kind = ComponentKinds::find(component.part->kind);
-    const bool is_test = owner_of(*component.part) == PartOwner::kTest;
+    // No remedy lies with a provider, but its times and limits are guesses.
+    const bool is_guessed =
+        purpose == Purpose::kMargins && component.part->node.at("belongs_to").text() == "provider";
+    const bool is_test = owner_of(*component.part) == PartOwner::kTest && !is_guessed;
     if (kind == nullptr || is_test || !entries.insert(component.key).second) {
       continue;
     }

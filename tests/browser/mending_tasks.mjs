@@ -249,6 +249,7 @@ task('the questions have buttons, and zones and the duration have fields', async
   assert.match(await user.text(), /duration: 12s[^]*regions: \{main: \{zones: 2\}\}/);
   const answer = pattern => user.page.frameLocator('#capacity iframe').getByText(pattern).first().waitFor();
   for (const [question, pattern] of [['How much load does it take?', /3\d\d\/s/],
+    ['How wrong may my guesses be?', /holds unless one guess is wrong/],
     ['How long does a move take?', /from 1 to 2 shards takes/], ['What may fail?', /any 1 of front, web, rows/]]) {
     await user.click(question);
     await answer(pattern);

@@ -114,6 +114,36 @@ expect: [utilisation(web) < 40%, utilisation(db) < 10%]
     assert not answer["fixed_inputs"], answer["fixed_inputs"]
 
 
+def check_a_provider():
+    paying = """
+components:
+  users: {kind: clients, arrivals: {poisson: 40/s}, calls: shop.pay, timeout: 3s}
+  shop: {kind: service, on: {pay: [{call: gate.charge, timeout: 2s}]}}
+  gate: {kind: limiter, belongs_to: provider, limit: 100, per: 1s, to: [bank.charge]}
+  bank: {kind: service, belongs_to: provider, on: {charge: [{wait: {p50: 100ms, p90: 400ms}}]}}
+run: {duration: 60s, warm_up: 2s}
+expect: [p90(pay) < 800ms, error_rate(pay) < 5%]
+"""
+    _, found = margins(0, paying)
+    near(found["bank.on.charge[0].wait"]["factor"], 2)
+    near(found["gate.limit"]["factor"], 2.5)
+
+
+def check_the_next_command_with_an_autoscaler():
+    scaled = """
+params: {cpu: 50ms}
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, calls: web.view, timeout: 2s}
+  web: {kind: service, replicas: 3, cores: 1, on: {view: [{work: "{cpu}"}]}}
+  scaler: {kind: controller, watch: utilisation(web), keep: 60%, change: web.replicas, from: 3, to: 6}
+run: {duration: 60s, warm_up: 5s}
+expect: [p90(view) < 500ms]
+"""
+    answer, found = margins(0, scaled)
+    assert 3 < found["load"]["factor"] < 4, found  # six servers are full at 120/s
+    napkin(0, scaled, *shlex.split(answer["answer"]["next"].replace(" it.yaml", ""))[1:])
+
+
 def storm_ends(seconds, speed, times):
     """A model of STORM in steps of 10 ms, whose disturbance begins at once. True if its queue empties afterwards."""
     waiting, timers, answered = collections.deque(), collections.deque(), set()
