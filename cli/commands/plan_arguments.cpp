@@ -32,7 +32,8 @@ bool has_question(const PlanArguments& arguments) {
                 "for the whole plan, write --set planning.reserve=" + arguments.reserve);
   }
   if (!arguments.target.empty() && questions == 0) {
-    refuse_plan("--for needs a question", "for the whole plan, write --set in place of --for");
+    refuse_plan("--for needs a question",
+                "for the whole plan, write --load 5k/s, or --set with a parameter");
   }
   if (!arguments.prices.empty() && questions == 1 && arguments.min.empty() && !arguments.fix &&
       !arguments.move) {

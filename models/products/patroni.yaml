@@ -15,16 +15,19 @@ values:
     note: A primary and one standby.
   - key: fail_over_after
     value: 30s
+    range: [20s, 1d]  # Patroni 3.2 documents the least values, and no largest ones
     setting: ttl
     basis: documented
     source: Patroni 3.0.2, patroni/config.py
   - key: heartbeat_every
     value: 10s
+    range: [1s, 1d]
     setting: loop_wait
     basis: documented
     source: Patroni 3.0.2, patroni/config.py
   - key: demote_after
     value: 10s
+    range: [3s, 1d]
     setting: retry_timeout
     basis: documented
     source: Patroni 3.0.2, patroni/config.py
@@ -57,6 +60,7 @@ values:
     note: Patroni releases a dead synchronous standby in its next loop, on average after half of loop_wait.
   - key: silent_timeout
     value: 30s
+    range: [20s, 1d]
     setting: ttl
     basis: measured
     source: scenarios/drills/generated

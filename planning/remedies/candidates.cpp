@@ -148,8 +148,14 @@ std::vector<Candidate> more_instances(const SystemModel& model,
     const std::string& key = model.find(scaler->name)->key;
     Candidate least = more_hardware(key + ".from", scaler->from, 100, 4 * scaler->to);
     for (const std::string& value : least.values) {
-      if (parse_number<double>(value).value_or(0) > scaler->to) {
-        least.companions[least.path + "=" + value] = {fmt::format("{}.to={}", key, value)};
+      const double size = parse_number<double>(value).value_or(0);
+      const std::string setting = least.path + "=" + value;
+      if (size > scaler->to) {
+        least.companions[setting].push_back(fmt::format("{}.to={}", key, value));
+      }
+      // `check` begins with the written size, which the autoscaler may raise too late.
+      if (!component.sizes.empty() && size > component.sizes.front().value) {
+        least.companions[setting].push_back(KeyChange{component.sizes.front().key, value}.text());
       }
     }
     candidates = {more_hardware(key + ".to", scaler->to, load, 10'000), std::move(least)};

@@ -339,17 +339,33 @@ class Attributor {
                : CauseKind::kWork;
   }
 
+  /// A call can wait at its callee, and also at the network card of its caller.
   [[nodiscard]] bool had_queue(const VictimStop& stop) const {
-    const auto* const callee =
-        find_in(result_.components, stop.at.component, &ComponentResult::name);
-    const auto is_busy = [&stop](const ResourceResult& resource) {
+    return had_queue_at(stop.at.component, "", stop) ||
+           had_queue_at(stop.caller.component, "network", stop);
+  }
+
+  /// Looks at the resources of a component and of its machines whose names begin with `prefix`.
+  [[nodiscard]] bool had_queue_at(const std::string& component,
+                                  std::string_view prefix,
+                                  const VictimStop& stop) const {
+    std::vector<std::string> names{component};
+    if (const ScenarioPlan::Part* const part = plan_.find_part(component)) {
+      for (const std::size_t machine : part->machines) {
+        names.push_back(plan_.parts[machine].name);
+      }
+    }
+    const auto is_busy = [&](const ResourceResult& resource) {
       const PhaseLoad load = load_in(resource, {stop.since, stop.until});
-      return resource.role != ResourceRole::kHeld && load.use >= kAdvisedUse && load.queue > 0;
+      return resource.name.starts_with(prefix) && resource.role != ResourceRole::kHeld &&
+             load.use >= kAdvisedUse && load.queue > 0;
     };
-    return callee != nullptr &&
-           std::ranges::any_of(callee->instances, [&](const InstanceResult& one) {
-             return std::ranges::any_of(one.resources, is_busy);
-           });
+    return std::ranges::any_of(result_.components, [&](const ComponentResult& one) {
+      return find_in(names, one.name) != nullptr &&
+             std::ranges::any_of(one.instances, [&](const InstanceResult& instance) {
+               return std::ranges::any_of(instance.resources, is_busy);
+             });
+    });
   }
 
   [[nodiscard]] bool answers_as_late(const VictimStop& call) const {

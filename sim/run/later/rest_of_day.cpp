@@ -166,14 +166,22 @@ FleetSizes sizes_for_rest(const ScenarioPlan& plan, const RunResult& result) {
   if (plan.keys.timeline.empty()) {
     return {};
   }
-  std::vector<std::string> lost;
+  std::vector<const TimelineEvent*> stops;
   for (const TimelineEvent& event : result.timeline) {
     if (event.verb.harm == Harm::kRepairs) {
-      lost.clear();  // its target may name the same servers in another way
+      // Its target may name the same servers in another way.
+      std::erase_if(stops, [&event](const TimelineEvent* stop) {
+        return std::ranges::any_of(
+            stop->hosts, [&event](const std::string& host) { return event.hosts.contains(host); });
+      });
     } else if (event.verb.harm == Harm::kStops && event.happened && !event.verb.is_moment &&
                !plan.keys.timeline.at(event.entry).when.lasting) {
-      add_once(lost, event.target);
+      stops.push_back(&event);
     }
+  }
+  std::vector<std::string> lost;
+  for (const TimelineEvent* const stop : stops) {
+    add_once(lost, stop->target);
   }
   const SystemModel model(plan);
   return state_without(model, lost, sizes_after_timeline(model)).sizes;

@@ -165,6 +165,10 @@ expect: [error_rate(view) < 1%]
         dies = 'timeline=[{at: 2s, kill: "web[0]"}]'
         self.assertIn("the load of the day overloads web", self.napkin(3, "run", system, *fleet, dies))
         self.napkin(0, "run", system, *fleet, dies, "web.replicas=3")
+        # Only its own restart brings a server back.
+        self.napkin(0, "run", system, *fleet, dies, 'timeline[+]={at: 4s, restart: "web[0]"}')
+        self.napkin(3, "run", system, *fleet, dies, 'timeline[+]={at: 3s, kill: "web[1]"}',
+                    'timeline[+]={at: 4s, restart: "web[1]"}')
 
     def test_a_pull_request_sees_the_headroom_of_a_daily_quota(self):
         # The busiest hours are above the rate of the quota, but whole days use about 77% and 90% of it.
