@@ -53,7 +53,8 @@ def system(rng):
                               f"p99(view) < {latency * rng.uniform(9, 16):.0f}ms"]))
     expect.append("error_rate(view) < 1%")
     lines = [f"users: {{kind: clients, arrivals: {{poisson: {rate}/s}}, calls: web.view}}",
-             f"web: {{kind: service, replicas: {replicas}, cores: {cores}, on: {{view: [{', '.join(steps)}]}}}}", *parts]
+             f"web: {{kind: service, replicas: {replicas}, cores: {cores}, on: {{view: [{', '.join(steps)}]}}}}",
+             *parts]
     return ("napkin: 1\nname: Drawn\ncomponents:\n" + "".join(f"  {line}\n" for line in lines)
             + f"run: {{duration: 60s, warm_up: 5s}}\nexpect: [{', '.join(expect)}]\n")
 
@@ -73,7 +74,8 @@ def worse(margin, times):
     if value.endswith("%"):
         misses = (100 - float(value[:-1])) * times
         return ["--set", f"{path}={100 - misses:.3f}%"] if misses <= 100 else None
-    scaled, count = re.subn(r"([\d.]+)(ns|us|ms|s)\b", lambda one: f"{float(one[1]) * UNITS[one[2]] * times:.0f}us", value)
+    scaled, count = re.subn(r"([\d.]+)(ns|us|ms|s)\b",
+                            lambda one: f"{float(one[1]) * UNITS[one[2]] * times:.0f}us", value)
     assert count == 1, margin
     return ["--set", f"{path}={scaled}"]
 

@@ -171,6 +171,11 @@ class Answers(Calls):
         self.assertRegex(self.napkin("graph", "x.yaml"),
                          "rests on guessed calls.* get no answer, by a guess.* whether web calls kv; web calls db")
         self.assertIn("whether web calls db", self.napkin("plan", "x.yaml", "--survive", "web", status=(3,)))
+        short = ("--duration", "15s")
+        missed = self.napkin("run", "x.yaml", *short, "--kill", "db@5s", "--set", "expect=[error_rate(request) < 1%]",
+                             status=(1,))
+        self.assertRegex(missed, "MISSED .* of the requests fail.* However, it is only a guess whether")
+        self.assertIn("it is only a guess whether", self.napkin("compare", "x.yaml", *short, "--set", "db.cores=8"))
         for command in ("run", "graph"):
             self.assertNotIn("guess", self.napkin(command, "x.yaml", "--set", "unknown=[]"))
 

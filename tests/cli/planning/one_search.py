@@ -40,6 +40,48 @@ def zone_costs(scenario):
     return [sum(line["amount"] for line in bill["lines"] if line["subject"] == "between zones") for bill in bills]
 
 
+def check_each_listed_fix_of_an_autoscaler():
+    late = """
+components:
+  users: {kind: clients, arrivals: {poisson: 40/s, spikes: [{at: 10s, for: 20s, times: 4}]}, calls: web.view}
+  web: {kind: service, replicas: 2, cores: 1, start_up: 20s, on: {view: [{work: 20ms}]}}
+  hpa: {like: kubernetes_hpa, watch: utilisation(web), keep: 60%, change: web.replicas, from: 2, to: 10}
+run: {duration: 40s}
+expect: [error_rate(view) < 1%]
+"""
+    fixes = [fix["settings"] for fix in answer(0, late, "plan", "--fix")["fixes"]]
+    assert any(setting.startswith("hpa.from=") for fix in fixes for setting in fix), fixes
+    for fix in fixes:
+        napkin(0, late, "check", *(f"--set={setting}" for setting in fix))
+
+
+def check_no_advice_that_a_product_refuses():
+    failover = """
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, calls: db.write, timeout: 1s}
+  db: {like: patroni, replicas: 2}
+timeline: [{at: 10s, kill: "db.shard[0].primary", power_fails: true}]
+run: {duration: 60s}
+expect: [availability(write) > 90%]
+"""
+    # Only a ttl of about 4 s would help, and Patroni's least one is 20 s.
+    assert "db.fail_over_after=" not in napkin(1, failover, "why").stdout
+
+
+def check_a_full_card_is_a_queue():
+    upload = """
+machines: {box: {vcpus: 4, bandwidth: 100Mbps}}
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: web.get}
+  web: {kind: service, machine: box, on: {get: [{call: files.put, bytes: 1MB}]}}
+  files: {kind: object_store}
+run: {duration: 20s}
+expect: [error_rate(get) < 1%]
+"""
+    text = " ".join(napkin(1, upload, "run").stdout.split())
+    assert "box.network is overloaded" in text and "without a queue" not in text, text
+
+
 def check_the_bill_of_a_day():
     day = """
 components:
