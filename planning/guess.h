@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "planning/margins/input_name.h"
+#include "planning/input_name.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {

@@ -47,10 +47,9 @@ InputName name_of_given(const Lever& lever) {
 
 /// A number, or a distribution that is written with numbers.
 MarginInput input_of_number(const Lever& lever, bool grows) {
-  Lever leading = lever;
-  const NodeEntry number = lever.leading_number();
-  leading.value = number.value;
-  const std::string label = number.key.empty() ? "" : number.key + " ";
+  const std::pair<std::string, Lever> number = lever.leading_number().value();
+  const Lever& leading = number.second;
+  const std::string label = number.first.empty() ? "" : number.first + " ";
   const std::string noun = lever.key.ends_with(".key") && label.empty() ? " keys" : "";
   const double written = number_in(leading.text(), lever.unit).value();
   return {.name = name_of_given(lever),
@@ -247,7 +246,7 @@ class InputFinder {
   /// The other shares of the same list.
   [[nodiscard]] std::vector<Lever> siblings_of(const Lever& share) const {
     const auto list_of = [](const Lever& one) {
-      return one.key.ends_with("].share") && one.leading_number().value
+      return one.key.ends_with("].share") && one.leading_number()
                  ? one.key.substr(0, one.key.rfind('['))
                  : "";
     };
@@ -259,7 +258,7 @@ class InputFinder {
   }
 
   [[nodiscard]] std::optional<MarginInput> input_of(const Lever& lever, bool rises) const {
-    if (lever.leading_number().value) {
+    if (lever.leading_number()) {
       return lever.unit == QuantityKind::kRatio ? input_of_share(lever, rises, siblings_of(lever))
                                                 : input_of_number(lever, rises);
     }

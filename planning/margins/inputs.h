@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/margins/input_name.h"
+#include "planning/input_name.h"
 #include "planning/variants.h"
 
 namespace napkin::planning {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "planning/input_name.h"
 #include "planning/margins/fault_margins.h"
-#include "planning/margins/input_name.h"
 #include "planning/trials.h"
 
 namespace napkin::planning {

@@ -466,14 +466,15 @@ std::string Lever::toggled(std::string_view member) const {
   return fmt::format("[{}]", fmt::join(members, ", "));
 }
 
-NodeEntry Lever::leading_number() const {
+std::optional<std::pair<std::string, Lever>> Lever::leading_number() const {
   std::vector<NodeEntry> numbers;
-  NodeEntry whole;
-  whole.value = value;
-  add_numbers(*this, whole, numbers);
-  NodeEntry first = numbers.empty() ? NodeEntry() : numbers.front();
-  first.key = numbers.size() > 1 ? first.key : "";
-  return first;
+  add_numbers(*this, {"", value.mark(), value}, numbers);
+  if (numbers.empty()) {
+    return std::nullopt;
+  }
+  Lever first = *this;
+  first.value = numbers.front().value;
+  return std::pair(numbers.size() > 1 ? numbers.front().key : "", first);
 }
 
 std::string Lever::scaled(double factor, bool is_round) const {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/model/system_model.h"
@@ -44,9 +45,9 @@ struct Lever {
   /// The list without `member` if it has it, and else with it.
   [[nodiscard]] std::string toggled(std::string_view member) const;
 
-  /// The first number that `scaled` changes, with its key if a distribution has several. Without a
-  /// value for a formula, a word or a file.
-  [[nodiscard]] NodeEntry leading_number() const;
+  /// This lever with only the first number that `scaled` changes, after the key of that number if a
+  /// distribution has several. Nothing for a formula, a word or a file.
+  [[nodiscard]] std::optional<std::pair<std::string, Lever>> leading_number() const;
 
   /// The value times `factor`, within its bounds; with `is_round`, the nearest round one. A
   /// distribution keeps its shape. Empty if that changes nothing.

@@ -36,6 +36,7 @@ constexpr std::string_view kFolders[] = {
     "sim/swarm",
     "planning",
     "planning/faults",
+    "planning/margins",
     "planning/cost",
     "planning/search",
     "planning/capacity",

@@ -166,7 +166,8 @@ class Fleets(Steady):
         search = "plan --fix --effort 0" if IS_SAMPLE else "plan --fix"
         fixes = [one["settings"] for one in self.json(0, search, PODS, "load=90/s")["fixes"]]
         self.assertRegex(fixes[0][0], r"^hpa\.to=[56]$")
-        self.assertNotIn("app.replicas", str(fixes))
+        for fix in fixes:  # a higher minimum brings its size at the start along
+            self.assertEqual("app.replicas" in str(fix), "hpa.from" in str(fix), fix)
 
     def test_a_fleet_that_will_shrink_into_an_overload_is_not_met(self):
         notices = self.notices(3, PODS, "app.replicas=8", "hpa.to=8", "app.resources={slots: {capacity: 2}}",
