@@ -11,6 +11,7 @@
 #include "sim/model/states.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/net/request.h"
 #include "sim/run/intentions.h"
 #include "sim/run/later/pending_phases.h"
 #include "sim/stats/fullness.h"
@@ -57,6 +58,17 @@ Duration longest_day(const ScenarioPlan& plan) {
   return day;
 }
 
+/// Includes the calls that did not arrive because no server was there for them.
+double calls_meant_for(const ComponentResult& part) {
+  const Tally calls = part.calls_to_it();
+  std::int64_t count = calls.arrived;
+  for (const auto& [kind, failed] : calls.failed) {
+    count +=
+        kind == to_string(Status::kUnavailable) || kind == to_string(Status::kRefused) ? failed : 0;
+  }
+  return static_cast<double>(count);
+}
+
 /// Behind a limiter, a load is only an upper bound. These parts have reached their bound in the
 /// run. Empty if the misses of a cache are a bound too, because they may fall with the load.
 PartNames parts_at_their_bound(const ScenarioPlan& plan, const RunResult& result) {
@@ -77,7 +89,7 @@ PartNames parts_at_their_bound(const ScenarioPlan& plan, const RunResult& result
       most += of_users * operation.requests / requests_of_sources(traffic);
     }
     const auto* const own = find_in(result.components, part.name, &ComponentResult::name);
-    if (own != nullptr && static_cast<double>(own->calls_to_it().arrived) > kNearlyAll * most) {
+    if (own != nullptr && calls_meant_for(*own) > kNearlyAll * most) {
       names.insert(part.name);
     }
   }
