@@ -100,8 +100,7 @@ std::vector<std::string> real_size_hints(const planning::DesignVerdict& verdict,
                               return one.component == load.component && one.resource == "log" &&
                                      one.busy > round.busy_max;
                             })
-            ? " More cores or replicas do not help a log. It needs fewer writes, or shards if its "
-              "kind allows them."
+            ? " Only shards add capacity to a log. If its kind has no shards, send it fewer writes."
             : "");
     if (load.full_after) {
       return {
