@@ -232,8 +232,15 @@ class Systems(unittest.TestCase):
         for other in resumed, self.machine(["clang++", "ccache", *TOOLS], ALL):
             self.assertFalse((other.runs().tree / record).exists())
 
-    def test_tier_ends_with_its_dearest_tests_and_its_budget(self):
-        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG).ends(8, "scripts/test", TEST_STATUS="8")
+    def test_tier_ends_with_its_result(self):
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG)
+        self.assertRegex(machine.ends(0, "scripts/test").output, r"\nPASSED: .*\n$")
+        self.assertNotRegex(machine.output, "budget|dearest")
+        self.assertRegex(machine.ends(8, "scripts/test", TEST_STATUS="8", CI="1").output, r"\nFAILED: .*\n$")
+
+    def test_tier_in_ci_names_its_dearest_tests_and_its_budget(self):
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG, CI="1")
+        machine.ends(8, "scripts/test", TEST_STATUS="8")
         self.assertEqual(re.findall(r"(?m)^ +(\S+) s  (.*)", machine.output),
                          [(f"{n}.0", f"Case.{n}") for n in range(12, 2, -1)])
         self.assertIn("budget is 0.4 of the first build, whose time is not known", machine.output)
@@ -241,10 +248,10 @@ class Systems(unittest.TestCase):
         self.assertIn("0.00 of the first build (1000 s), within their budget of 0.7",
                       machine.ends(0, "scripts/test", "--gate").output)
         for arguments in ["-R", "Case"], ["--long"], ["--all"]:
-            self.assertRegex(machine.ends(0, "scripts/test", *arguments).output, r"took \d+ s of CPU time\.\n$")
+            self.assertRegex(machine.ends(0, "scripts/test", *arguments).output, r"took \d+ s of CPU time\.\n")
 
     def test_tier_above_its_budget_passes(self):
-        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG).runs()
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG, CI="1").runs()
         (machine.tree / "build/release/first_build.cpu").write_text("1 0\n")
         self.assertRegex(machine.ends(0, "scripts/test", TEST_CPU_SECONDS="1.3").output,
                          r"took (\d+) s of CPU time: \1.00 of the first build \(1 s\), above their budget of 0.4")
