@@ -39,6 +39,12 @@ LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
 # Of the systems. A queue at 90% forgets its state 50 times as slowly as one at 30%. Two round robins in a row keep
 # their phase until one skips a server, and the phase decides which requests cross a zone twice (seed 26).
 LARGEST_SHARE = 0.1
+# The web servers are meant to be 30% busy, but replicas on demand may put all requests on one. At 90%, a minute has
+# only about 40 independent requests, and 4 of them beyond p90, which give no interval. So its sizes begin at sixteen.
+SLOW_QUEUE = 0.8
+# The longest calm within an episode. A dead one of six servers fails every sixth request until it is noticed,
+# so the chance of so many unharmed ones in a row is 0.01%.
+CALM_SECONDS_MAX, CALM_REQUESTS_MAX = 30, 50
 UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
 # The decisions of an autoscaler, and the servers of open connections, last for a whole run. Only replications can show
 # their effect, and the answer of one run says so.
@@ -137,11 +143,14 @@ def interval_mistakes(file, system, counts):
 
 def mistakes_at_any_size(file, draws_once, counts):
     mistakes = []
-    for times in (1, LARGER_BY, LARGER_BY ** 2):
+    least = LARGER_BY ** 2 if answer("run", file)["bottleneck"]["utilisation"] > SLOW_QUEUE else 1
+    counts["systems", "with a slow queue"] += least > 1
+    for times in (least, least * LARGER_BY, least * LARGER_BY ** 2):
         size = (f"run.replications={LASTING_DRAW_REPLICATIONS * times}" if draws_once else
                 f"run.duration={WARM_UP_SECONDS + MEASURED_SECONDS * times}s")
         series = intervals_of(file, size)
-        is_last = times > LARGER_BY or not any(one.lacks_intervals for one in series if one.estimator == "reports")
+        lacks_intervals = any(one.lacks_intervals for one in series if one.estimator == "reports")
+        is_last = times > least * LARGER_BY or not lacks_intervals
         for one in series:
             flaws = list(one.flaws())
             counts[one.estimator, "inside"] += len(one.given) - one.misses
@@ -152,26 +161,29 @@ def mistakes_at_any_size(file, draws_once, counts):
             mistakes += [f"{size}, {one.measure} of {one.estimator}: {flaw}" for flaw in flaws]
         if is_last:
             break
-        counts["systems", "with a larger run" if times == 1 else "with the largest run"] += 1
+        counts["systems", "with a larger run" if times == least else "with the largest run"] += 1
     return mistakes
 
 
 def harm_in(faulty, calm, fault, runs):
     """The failed requests of one run, and the seconds until the last window with harm: clear, and possible.
 
-    An outage is the sum of its episodes, so a calm of over half a minute is no clear harm."""
+    An outage is the sum of its episodes, so a calm between two of them is no clear harm."""
     failed, clear, possible = 0, 0, 0
     for operation, usual in zip(faulty["operations"], calm["operations"], strict=True):
         slow = 5 * usual["latency"]["p99_ns"] + 200e6
-        last, calms = 0, 0
+        last, calms, unharmed = 0, 0, 0
         for values in zip(*operation["windows"].values(), strict=True):
             window = dict(zip(operation["windows"], values, strict=True))
             end, p99 = window["until_ns"] / 1e9 - fault, window["p99_ns"] or 0
             if end > 0:
                 failed += window["failed"] / runs
                 if window["failed"] or p99 > 1.5 * slow:
-                    calms += end - last if end - last > 30 else 0
-                    clear, last = max(clear, end - calms), end
+                    is_calm = end - last > CALM_SECONDS_MAX or unharmed > CALM_REQUESTS_MAX
+                    calms += end - last if is_calm else 0
+                    clear, last, unharmed = max(clear, end - calms), end, 0
+                else:
+                    unharmed += window["completed"] / runs
                 possible = max(possible, end) if window["failed"] or p99 > slow / 1.5 else possible
     return failed, clear, possible
 
