@@ -90,9 +90,7 @@ ControlLoop::ControlLoop(const Control& control,
       changed_(keepers_of(control, components)),
       size_(control.is_size && !changed_.empty() ? static_cast<double>(changed_.front().size())
                                                  : control.from),
-      written_(control.is_size && !changed_.empty() && !is_resized_for_a_time(plan, control)
-                   ? std::optional(size_)
-                   : std::nullopt),
+      behind_(changed_.size()),
       up_(Damping::Way::kUp, rules_of(control, components).up, size_),
       down_(Damping::Way::kDown, rules_of(control, components).down, size_),
       course_(control, rules_of(control, components).down),
@@ -100,6 +98,9 @@ ControlLoop::ControlLoop(const Control& control,
       scrape_due_(control.scrape ? std::min(*control.scrape, control.every) / 2 : kTimeMax) {
   for (const InstanceKeeper& keeper : changed_) {
     added_.try_emplace(&keeper.component());  // now, because regions may run at the same time
+    if (control.is_size && !is_resized_for_a_time(plan, control)) {
+      written_.push_back(static_cast<double>(keeper.size()));
+    }
   }
   if (control.script) {
     script_.emplace(control, world.seed(), world.regions().front()->script_log());
@@ -229,20 +230,23 @@ std::size_t ControlLoop::live() const {
   return most;
 }
 
-/// The timeline can change the size too, and the controller goes on from there. It ignores the
-/// changes of other controllers, and a change in only some of its regions.
+/// The timeline can change the size too, and the controller goes on from that of its largest
+/// region. It ignores the changes of other controllers.
 void ControlLoop::adopt_timeline(Time now) {
-  if (!written_) {
+  if (written_.empty() || !std::ranges::all_of(changed_, &InstanceKeeper::has_roster)) {
     return;
   }
-  const auto written = [this](const InstanceKeeper& keeper) {
-    return static_cast<double>(keeper.size()) - static_cast<double>(added_.at(&keeper.component()));
-  };
-  const double size = written(changed_.front());
-  if (size != *written_ && std::ranges::all_of(changed_, [&](const InstanceKeeper& keeper) {
-        return keeper.has_roster() && written(keeper) == size;
-      })) {
-    size_ += size - std::exchange(*written_, size);
+  for (std::size_t index = 0; index < changed_.size(); ++index) {
+    const InstanceKeeper& keeper = changed_[index];
+    const double size =
+        static_cast<double>(keeper.size()) - static_cast<double>(added_.at(&keeper.component()));
+    behind_[index] -= size - std::exchange(written_[index], size);
+  }
+  if (const double least = std::ranges::min(behind_); least != 0) {
+    size_ -= least;
+    for (double& one : behind_) {
+      one -= least;
+    }
     cool_until_ = std::max(cool_until_, add_checked(now, control_.cool_down));
   }
 }
@@ -360,7 +364,8 @@ void ControlLoop::change(double value, Time now) {
   if (by == 0 && now > Time{0}) {
     return;
   }
-  const Time when = control_.is_size && by > 0 ? add_checked(now, control_.takes) : now;
+  const Time ready = control_.is_size ? add_checked(now, control_.takes) : now;
+  const Time when = by > 0 ? ready : now;
   if (control_.is_size && value >= control_.to && !control_.has_own_bound) {
     report_limit(*changed_.front().component().hosts().front(),
                  "a controller starts at most 10,000 instances; write to in the controller");
@@ -368,8 +373,11 @@ void ControlLoop::change(double value, Time now) {
   course_.changed(when, by);
   size_ = value;
   cool_until_ = add_checked(when, control_.cool_down);
-  for (InstanceKeeper& keeper : changed_) {
-    schedule(keeper, when, [this, &keeper, by, value] { apply(keeper, by, value); });
+  for (std::size_t index = 0; index < changed_.size(); ++index) {
+    InstanceKeeper& keeper = changed_[index];
+    const double own = by + std::exchange(behind_[index], 0);
+    schedule(
+        keeper, own > 0 ? ready : now, [this, &keeper, own, value] { apply(keeper, own, value); });
   }
   note(value, when);
 }

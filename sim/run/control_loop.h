@@ -111,8 +111,12 @@ class ControlLoop {
   std::vector<TimelineEvent> events_;
   std::size_t times_ = 0;  // that it made a change
   double size_ = 0;        // with the instances that are starting
-  /// The size by the scenario and its timeline alone; nothing if it ignores the timeline.
-  std::optional<double> written_;
+  /// For each of `changed_`, its size by the scenario and its timeline alone. Empty if the
+  /// controller ignores the timeline.
+  std::vector<double> written_;
+  /// For each of `changed_`, the instances that it lacks because the timeline has changed the
+  /// regions unequally. The next change of the controller makes up for them.
+  std::vector<double> behind_;
   Damping up_;
   Damping down_;
   ControlCourse course_;

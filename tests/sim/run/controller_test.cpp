@@ -47,6 +47,21 @@ TEST(Controller, RemovesInstancesOnlyAfterTheCoolDown) {
                           "120s: set web.replicas to 2 (fleet)"));
 }
 
+TEST(Controller, MakesItsRegionsEqualAfterTheTimelineHasGrownOne) {
+  const Outcome outcome = run(R"(
+regions: {east: {}, west: {}}
+links: [{between: [east, west], latency: 5ms}]
+components:
+  users: {kind: clients, arrivals: {constant: 240/s}, calls: web.get}
+  web: {kind: service, regions: {east: 2, west: 2}, cores: 1, on: {get: [{work: 10ms}]}}
+  fleet: {kind: controller, watch: utilisation(web), keep: 5%, change: web.replicas, from: 2, to: 3}
+run: {duration: 2min}
+timeline: [{at: 40s, add: {to: web.east, replicas: 6}}]
+expect: ["instances(web.east, after 50s) == 3", "instances(web.west, after 50s) == 3"])");
+  EXPECT_EQ(outcome.result.expectations.at(0).value, 3);
+  EXPECT_EQ(outcome.result.expectations.at(1).value, 3);
+}
+
 // After 10 seconds, nearly 1,000 messages wait.
 TEST(Controller, DividesALengthByTheNumberOfInstances) {
   const Outcome outcome = run(R"(
