@@ -220,6 +220,7 @@ void declare(Declaration<Balancer::Options>& keys) {
       .to("least_connections", "", "a server that fails fast attracts requests");
   keys.law("cost", &Options::cost)
       .otherwise("20us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time per request")
       .given()
       .lumps(Lumping::kTime);

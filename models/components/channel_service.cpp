@@ -68,10 +68,12 @@ void declare(Declaration<ChannelService::Options>& keys) {
       .design();
   keys.law("lookup", &Options::lookup)
       .otherwise("50us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to find the members of a channel")
       .given();
   keys.law("per_member", &Options::per_member)
       .otherwise("5us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to send a message to one member")
       .given();
   keys.duration("resubscribe_within", &Options::resubscribe_within)

@@ -96,6 +96,7 @@ void declare(Declaration<Service::Options>& keys) {
   keys.map_of("overhead",
               &Service::Options::overhead,
               values::number_key(QuantityKind::kDuration).at_least("0s"))
+      .role(KeyRole::kCpuTime)
       .help("by operation, CPU time of each request before its steps, as for parsing it")
       .lumps(Lumping::kTime);
   keys.check([](const Service::Options& options, const KeyPlaces& places) {

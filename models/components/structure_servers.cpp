@@ -60,6 +60,7 @@ void declare(Declaration<ServerKeys>& keys) {
   keys.include(&ServerKeys::disk);
   keys.law("work", &ServerKeys::work)
       .otherwise("10us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of each request, and of each change on a replica; with keys, of each of them")
       .given();
   keys.include(&ServerKeys::host);

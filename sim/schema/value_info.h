@@ -103,6 +103,7 @@ enum class KeyRole : std::uint8_t {
   kMemoryLimit,  ///< bytes of a whole instance, with its caches and buffers
   kCopies,       ///< instances that have each piece of data: a number, or one for each region
   kShards,       ///< the parts of the data; more of them relieve a disk
+  kCpuTime,      ///< work that takes a core
   kRowBytes,
   kStorageEngine,  ///< a kind that has such a key is a database
   kTransferPrice,  ///< dollars for each GB that it sends to users

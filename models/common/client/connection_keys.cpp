@@ -24,6 +24,7 @@ namespace {
 
 void declare_connection_reuse(Declaration<ConnectionKeys>& keys) {
   keys.duration("open_work", &ConnectionKeys::open_work)
+      .role(KeyRole::kCpuTime)
       .help(
           "CPU time of the server to open a connection, as for TLS or a new process; default: "
           "none")

@@ -224,6 +224,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .from("sync semi_sync");
   declare_acknowledgements(keys);
   keys.law("ship", &Keys::ship)
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a primary to send a change to one replica; default: none")
       .given()
       .lumps(Lumping::kStall);

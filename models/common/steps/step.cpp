@@ -101,6 +101,7 @@ void declare_hold(Declaration<Step>& keys) {
 void declare_actions(Declaration<Step>& keys) {
   keys.key("work", &Step::work, values::number_key(QuantityKind::kDuration))
       .at_least("0s")
+      .role(KeyRole::kCpuTime)
       .help("CPU time on this server, such as 3ms, {exponential: 3ms} or bytes / 800Mbps")
       .given()
       .lumps(Lumping::kTime);

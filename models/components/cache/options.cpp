@@ -148,11 +148,13 @@ void declare(Declaration<CacheOptions>& keys) {
   declare_contents(keys);
   keys.law("get", &CacheOptions::get)
       .otherwise("20us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a lookup")
       .given()
       .lumps(Lumping::kTime);
   keys.law("put", &CacheOptions::put)
       .otherwise("20us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a put or delete")
       .given()
       .lumps(Lumping::kTime);

@@ -447,11 +447,13 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .design();
   keys.law("read", &Options::read)
       .otherwise("{exponential: 200us}")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to read one copy")
       .given()
       .lumps(Lumping::kTime);
   keys.law("write", &Options::write)
       .otherwise("{exponential: 100us}")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to write one copy")
       .given()
       .lumps(Lumping::kTime);

@@ -245,23 +245,27 @@ void declare_costs(Declaration<MessageQueue::Options>& keys) {
   using Options = MessageQueue::Options;
   keys.law("publish", &Options::publish)
       .otherwise("50us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to accept a message; without disk, including its flush")
       .given()
       .lumps(Lumping::kTime);
   declare_disk(keys, &Options::disk);
   keys.law("deliver", &Options::deliver)
       .otherwise("20us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to send a message to a consumer or a replica")
       .given()
       .lumps(Lumping::kTime);
   keys.duration("kb_work", &Options::kb_work)
       .otherwise("0s")
       .at_most("1s")
+      .role(KeyRole::kCpuTime)
       .help("further CPU time for each kB of messages that a broker receives or sends")
       .given();
   keys.duration("batch_work", &Options::batch_work)
       .otherwise("0s")
       .at_most("1s")
+      .role(KeyRole::kCpuTime)
       .help(
           "further CPU time for a request of a publisher, a follower or a member of a group; what "
           "the same host sends meanwhile, or within client.linger, is in the same request")

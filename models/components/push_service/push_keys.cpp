@@ -47,6 +47,7 @@ void declare_connecting(Declaration<PushService::Options>& keys) {
   using Options = PushService::Options;
   keys.law("connect", &Options::connect)
       .otherwise("200us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a new connection, including its encryption")
       .given()
       .lumps(Lumping::kOfEvent);
@@ -135,11 +136,13 @@ void declare_delivery(Declaration<PushService::Options>& keys) {
       .setting();
   keys.law("push", &Options::push)
       .otherwise("50us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time to push one message")
       .given()
       .lumps(Lumping::kTime);
   keys.law("hear", &Options::hear)
       .otherwise("50us")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of each server for a broadcast, even if none of its users is concerned")
       .given()
       .lumps(Lumping::kTime);

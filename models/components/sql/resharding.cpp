@@ -155,6 +155,7 @@ void declare(Declaration<Sql::ReshardKeys>& keys) {
       .design();
   keys.duration("row_work", &Keys::row_work)
       .otherwise("5us")
+      .role(KeyRole::kCpuTime)
       .help(
           "CPU time to read a row at its old shard, and to write it at its new one; a row far "
           "larger than the others takes as much longer")

@@ -100,11 +100,13 @@ void declare(Declaration<Sql::Options>& keys) {
       .weakens();
   keys.law("read", &Options::read)
       .otherwise("{exponential: 2ms}")
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a read")
       .given()
       .lumps(Lumping::kTime);
   keys.law("write", &Options::write)
       .otherwise("{exponential: 4ms}")
+      .role(KeyRole::kCpuTime)
       .help(
           "CPU time of a write or transaction on the primary; without disk and flush, it includes "
           "the log flush")
@@ -113,6 +115,7 @@ void declare(Declaration<Sql::Options>& keys) {
   keys.law("apply", &Options::apply)
       .otherwise("{exponential: 1ms}")
       .acts_unless("replicas", {"1"})
+      .role(KeyRole::kCpuTime)
       .help("CPU time to apply a write on a replica")
       .given()
       .lumps(Lumping::kTime);

@@ -175,6 +175,7 @@ void declare(Declaration<Suggestions::Options>& keys) {
           "shard_by does not matter")
       .design();
   keys.law("add", &Options::add)
+      .role(KeyRole::kCpuTime)
       .help("CPU time to add a search; default: that of other requests")
       .given();
 }

@@ -84,8 +84,12 @@ class Record final : public StructureOf<Record> {
 
 void declare(Declaration<Record::Options>& keys) {
   keys.about("One record with many writers, under optimistic concurrency control");
-  keys.law("read", &Record::Options::read).help("CPU time of a read; default: work").given();
+  keys.law("read", &Record::Options::read)
+      .role(KeyRole::kCpuTime)
+      .help("CPU time of a read; default: work")
+      .given();
   keys.law("write", &Record::Options::write)
+      .role(KeyRole::kCpuTime)
       .help("CPU time of a write, accepted or not; default: work")
       .given();
 }
