@@ -41,6 +41,8 @@ class VariantRuns {
   [[nodiscard]] Observation confirm(const std::vector<std::string>& settings);
   [[nodiscard]] Observation check(const std::vector<std::string>& settings);
 
+  [[nodiscard]] const Variants& variants() const { return trials_; }
+
   [[nodiscard]] const SearchEffort& effort() const { return effort_; }
 
   /// They name the variants that a script has ended.

@@ -8,11 +8,11 @@
 
 #include "planning/cost/bill.h"
 #include "planning/cost/fleet_cost.h"
+#include "planning/margins/inputs.h"
 #include "planning/remedies/suspects.h"
 #include "planning/remedies/variant_runs.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/assessment.h"
-#include "sim/model/levers.h"
 
 namespace napkin::planning {
 
@@ -74,56 +74,73 @@ void find_remedies(VariantRuns& runs,
   found.givens = adviser.find_givens(suspects);
 }
 
-/// The smallest of five steps in one direction, up to a quarter, after which an objective is
-/// missed.
-void find_cliff(VariantRuns& runs, const Lever& given, double sign, Weaknesses& found) {
-  constexpr int kSteps = 5;
-  constexpr double kStep = 0.05;
-  const auto settings_at = [&](int step) {
-    const std::string value = given.scaled(1 + sign * kStep * step, false);
-    return value.empty() ? std::vector<std::string>()
-                         : std::vector{KeyChange{given.name(), value}.text()};
+constexpr int kCliffSteps = 5;
+constexpr double kCliffStep = 0.05;
+
+/// The input after so many steps in its harmful direction, as a multiple of its written value.
+double times_after(const MarginInput& input, int steps) {
+  return 1 + (input.grows != input.is_of_rest ? 1 : -1) * kCliffStep * steps;
+}
+
+InputValue value_after(const MarginInput& input, int steps) {
+  double times = times_after(input, steps);
+  if (input.is_of_rest) {
+    const double share = parse_quantity(input.written, QuantityKind::kRatio)->value;
+    times = std::max((1 - times * share) / (1 - share), 1 / kFarthestFactor);
+  }
+  return input.at(input.grows ? times : 1 / times);
+}
+
+bool misses(const Observation& seen) {
+  return std::ranges::any_of(seen.excess, [](double one) { return one > 1; });
+}
+
+/// The smallest of five steps, up to a quarter, after which an objective is missed.
+void find_cliff(VariantRuns& runs, const MarginInput& input, Weaknesses& found) {
+  const auto misses_at = [&](int step) {
+    const std::vector<std::string> settings = value_after(input, step).settings;
+    return !settings.empty() && misses(runs.screen(settings));
   };
-  const auto misses = [&](int step) {
-    return !settings_at(step).empty() && std::ranges::any_of(runs.screen(settings_at(step)).excess,
-                                                             [](double one) { return one > 1; });
-  };
-  if (!misses(kSteps)) {
+  if (!misses_at(kCliffSteps)) {
     return;
   }
-  for (int step = 1; step <= kSteps; ++step) {
+  for (int step = 1; step <= kCliffSteps; ++step) {
+    const std::vector<std::string> settings = value_after(input, step).settings;
     const Observation seen =
-        step == kSteps || misses(step) ? runs.confirm(settings_at(step)) : Observation();
+        step == kCliffSteps || misses_at(step) ? runs.confirm(settings) : Observation();
     if (const auto* const missed =
             seen.run
                 ? find_in(seen.run->expectations, Verdict::kMissed, &ExpectationResult::verdict)
                 : nullptr) {
-      const double factor = 1 + sign * kStep * step;
       const auto distance = [](const Cliff& one) { return std::abs(one.factor - 1); };
       found.cliffs.insert(
-          std::ranges::upper_bound(found.cliffs, kStep * (step + 0.5), {}, distance),
-          {given.name(), given.scaled(factor, false), factor, *missed});
+          std::ranges::upper_bound(found.cliffs, kCliffStep * (step + 0.5), {}, distance),
+          {settings, times_after(input, step), *missed});
       return;
     }
   }
   ++found.close_calls;
 }
 
-void find_cliffs(VariantRuns& runs, const RunResult& result, Weaknesses& found) {
-  const CompiledScenario scenario = runs.load({});
-  const std::vector<Lever> levers = levers_of(SystemModel(scenario.plan));
-  std::set<std::string> names;
-  for (const Candidate& suspect : suspects_for(scenario.plan, {}, result)) {
-    const Lever* const given = find_in(levers, suspect.key, &Lever::key);
-    if (suspect.key_class != KeyClass::kGiven || given == nullptr || !given->value ||
-        !names.insert(given->name()).second) {
-      continue;
+/// Tries the inputs of `plan --margins`. Most systems hold even if all are worse at once, which one
+/// run shows.
+void find_cliffs(VariantRuns& runs, Weaknesses& found) {
+  const std::vector<MarginInput> inputs = inputs_of(runs.variants(), {}).single;
+  std::vector<std::string> together;
+  for (const MarginInput& input : inputs) {
+    if (!input.is_alone) {
+      together = joined(std::move(together), value_after(input, kCliffSteps).settings);
     }
-    const bool has_time = runs.effort().events < kEventsForCliffs;
-    ++(has_time ? found.tried : found.untried);
-    if (has_time) {
-      find_cliff(runs, *given, 1, found);
-      find_cliff(runs, *given, -1, found);
+  }
+  const Observation all = together.empty() ? Observation() : runs.screen(together);
+  const bool do_all_hold = !all.excess.empty() && !misses(all);
+  std::set<std::string> names;
+  for (const MarginInput& input : inputs) {
+    const bool holds = do_all_hold && !input.is_alone;
+    const bool has_time = holds || runs.effort().events < kEventsForCliffs;
+    (has_time ? found.tried : found.untried) += names.insert(input.name.path).second ? 1U : 0U;
+    if (has_time && !holds) {
+      find_cliff(runs, input, found);
     }
   }
 }
@@ -141,7 +158,7 @@ Weaknesses find_weaknesses(const LoadRequest& scenario,
       find_remedies(runs, runner, result, missed, found);
     } else if (!result.expectations.empty() &&
                verdict_of(result, Standard::kCheck) == Verdict::kMet) {
-      find_cliffs(runs, result, found);
+      find_cliffs(runs, found);
     }
   } catch (const SearchStopped& stop) {
     found.stop_reason = stop.what();

@@ -13,8 +13,7 @@ namespace napkin::planning {
 
 /// A small change of a given after which an objective is missed.
 struct Cliff {
-  std::string name{};  ///< the key, or its parameter
-  std::string value{};
+  std::vector<std::string> settings{};  ///< that of the given, then those that follow from it
   double factor = 1;
   ExpectationResult objective{};
 };

@@ -42,7 +42,7 @@ Json why_json(const planning::WhyReport& report) {
   const auto cliff = [](const planning::Cliff& one) -> Json {
     return Json::Object{{"factor", one.factor},
                         {"objective", one.objective.text},
-                        {"setting", one.name + "=" + one.value}};
+                        {"setting", one.settings.front()}};
   };
   const planning::Weaknesses& found = report.weaknesses;
   const auto explained = [&](const ExplainedObjective& one) -> Json {

@@ -217,11 +217,10 @@ void add_experiments(const planning::WhyReport& report, const Group& group, Find
 
 std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
   std::vector<std::string> lines = collected(found.cliffs, [](const planning::Cliff& cliff) {
-    return fmt::format("With {:.0f}% {} ({}={}), {} is missed: {}.",
+    return fmt::format("With {:.0f}% {} ({}), {} is missed: {}.",
                        100 * std::abs(cliff.factor - 1),
                        cliff.factor > 1 ? "more" : "less",
-                       cliff.name,
-                       cliff.value,
+                       fmt::join(cliff.settings, ", "),
                        cliff.objective.text,
                        judged_line(cliff.objective).measured);
   });

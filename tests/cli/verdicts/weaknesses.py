@@ -266,6 +266,18 @@ class Weaknesses(unittest.TestCase):
             answer = json.loads(napkin(TWICE.replace("40s", wait), "--json").stdout)
             self.assertEqual([one["setting"].replace("31.1", "31") for one in answer["cliffs"]], cliffs)
 
+    def test_the_time_of_a_provider_can_be_the_nearest_cliff(self):
+        scenario = """
+components:
+  users: {kind: clients, arrivals: {constant: 9/s}, calls: web.get}
+  web: {kind: service, on: {get: [{call: bank.pay}]}}
+  bank: {kind: service, belongs_to: provider, on: {pay: [{wait: 200ms}]}}
+run: {duration: 60s}
+expect: [p99(get) < 225ms]
+"""
+        answer = json.loads(napkin(scenario, "--json").stdout)
+        self.assertEqual([one["setting"] for one in answer["cliffs"]], ["bank.on.pay[0].wait=230ms"])
+
     def test_a_stopped_search_does_not_say_that_nothing_helps(self):
         self.assertNotIn("No setting helps", napkin(HOT_ROW, "--max-events", "5000").stdout)
 
