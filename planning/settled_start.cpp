@@ -78,17 +78,20 @@ Notices cold_start_notices(const RunResult& written,
   for (const ExpectationResult& objective : written.expectations) {
     const auto* const later =
         find_in(settled.expectations, objective.text, &ExpectationResult::text);
-    if (objective.verdict == Verdict::kMissed && later != nullptr &&
+    const bool is_missed_later = objective.invalid == NoticeCode::kLaterOverload;
+    if ((objective.verdict == Verdict::kMissed || is_missed_later) && later != nullptr &&
         later->verdict == Verdict::kMet) {
       notices.add(
           {NoticeCode::kColdStart,
            objective.text,
-           fmt::format("{} {}. It is met in the steady state: --set {}",
-                       find_in(written.episodes, EpisodeState::kLasting, &Episode::state) != nullptr
-                           ? "After a cold start, the system does not recover, and misses"
-                           : "Only the start of the run misses",
-                       objective.text,
-                       fmt::join(settings, " --set ")),
+           fmt::format(
+               "{} {}. It is met in the steady state: --set {}",
+               is_missed_later ? "Some time after a cold start, the system misses"
+               : find_in(written.episodes, EpisodeState::kLasting, &Episode::state) != nullptr
+                   ? "After a cold start, the system does not recover, and misses"
+                   : "Only the start of the run misses",
+               objective.text,
+               fmt::join(settings, " --set ")),
            objective.position});
     }
   }

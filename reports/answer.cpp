@@ -19,6 +19,7 @@
 #include "reports/notice_text.h"
 #include "reports/text/lists.h"
 #include "reports/unseen_harm.h"
+#include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/assessment.h"
@@ -195,7 +196,7 @@ std::string objectives_hold_text(std::size_t count) {
 
 std::string value_and_limit_text(const ExpectationResult& objective) {
   const MeasureName& text = objective.measure;
-  const std::string limit = with_unit(objective.limit, objective.unit);
+  const std::string limit = beside_limit(objective.limit, objective);
   const std::string wanted = objective.comparison.starts_with('<')   ? "the limit is " + limit
                              : objective.comparison.starts_with('>') ? "the goal is " + limit
                                                                      : "it should be " + limit;
@@ -210,7 +211,7 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
   if (!objective.value || objective.failed) {
     return fmt::format("{}: {}.", objective.text, objective.reason);
   }
-  const std::string value = with_unit(*objective.value, objective.unit);
+  const std::string value = beside_limit(*objective.value, objective);
   if (text.function == "error_rate") {
     return fmt::format("{} of {} requests fail; {}.", value, before_requests(text.target), wanted);
   }

@@ -180,7 +180,7 @@ std::string resource_cause_text(const RunResult& result,
     } else if (limit.overload && limit.overload->load > 100) {
       text += " Its holders kept it all that time.";
     } else if (limit.overload && cause.slowdown < kSlowdownMin) {
-      text += fmt::format(" It received {} but could serve {}.",
+      text += fmt::format(" It received {} but could serve about {}.",
                           with_unit(two_digits(limit.overload->arrivals_per_second), "1/s"),
                           with_unit(two_digits(limit.overload->capacity_per_second), "1/s"));
     }

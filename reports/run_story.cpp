@@ -315,10 +315,11 @@ class StoryTeller {
     }
     if (harmless.size() == 1) {
       // `plan --survive` also tests the other manner of death, which may end otherwise.
+      const std::string& manner = harmless.front()->words.manner;
       add(harmless.front()->since,
-          as_sentence(clause_of(*harmless.front())) +
-              (harmless.front()->name == "kill" ? " It refused connections, and caused no outage."
-                                                : " It caused no outage."));
+          fmt::format("{} It {}caused no outage.",
+                      as_sentence(clause_of(*harmless.front())),
+                      manner.empty() ? "" : manner + ", and "));
     }
     if (harmless.size() <= 1) {
       return "";

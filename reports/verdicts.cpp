@@ -23,12 +23,26 @@ bool is_exact(const ClaimResult& claim) {
   return claim.tolerance == 0;
 }
 
+/// Has two digits of the smaller of a share and its rest: "0.0031%", "99.9969%".
+std::string fine_percent(double share) {
+  const double smaller = std::min(share, 1 - share);
+  return smaller <= 0 || smaller >= 1e-3
+             ? percent(share)
+             : fmt::format("{:.12g}%",
+                           100 * (share < 0.5 ? two_digits(smaller) : 1 - two_digits(smaller)));
+}
+
 /// Shows all digits of a count that is compared exactly: 9,996 instead of 10k.
 template <class Result>
 std::string number_text(double value, const Result& result) {
   if constexpr (std::is_same_v<Result, ClaimResult>) {
     if (result.is_estimated && result.unit == "B") {
       return decimal_bytes(value);
+    }
+  }
+  if constexpr (std::is_same_v<Result, ExpectationResult>) {
+    if (result.unit == "ratio") {
+      return beside_limit(value, result);
     }
   }
   const bool is_count =
@@ -103,6 +117,13 @@ std::string reason_of(const ClaimResult& claim) {
 }
 
 }  // namespace
+
+std::string beside_limit(double value, const ExpectationResult& objective) {
+  const auto is_fine = [](double share) { return share > 0 && share < 1e-4; };
+  return objective.unit == "ratio" && (is_fine(objective.limit) || is_fine(1 - objective.limit))
+             ? fine_percent(value)
+             : with_unit(value, objective.unit);
+}
 
 std::string measured_runs(const RunResult& result) {
   const std::string runs = result.replications > 1

@@ -31,6 +31,9 @@ struct JudgedLine {
 /// they are means of several runs. If the system changes by plan, it also names a single run.
 [[nodiscard]] std::string measured_runs(const RunResult& result);
 
+/// A value of the objective with its unit. Beside a limit of 0.002%, a share has more digits.
+[[nodiscard]] std::string beside_limit(double value, const ExpectationResult& objective);
+
 [[nodiscard]] JudgedLine judged_line(const ExpectationResult& expectation);
 [[nodiscard]] JudgedLine judged_line(const ClaimResult& claim);
 

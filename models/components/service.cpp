@@ -226,6 +226,7 @@ void Service::report_slow_processes(SlowProcesses& processes) const {
     if (!has_member(index)) {
       continue;
     }
+    replica->steps().report_slow_processes(processes);
     if (const MemoryLimit* const memory = replica->memory()) {
       memory->report_slow_processes(processes);
     }

@@ -23,6 +23,8 @@ class Service::Replica final : public TiedServer {
 
   [[nodiscard]] Caller::Counts calls() const { return steps_.calls(); }
 
+  [[nodiscard]] const StepRunners& steps() const { return steps_; }
+
   [[nodiscard]] Held& held() const { return *held_; }
 
   /// Null without a limit.

@@ -1,6 +1,7 @@
 #include "models/policies/limiters.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cmath>
 #include <mutex>
@@ -49,6 +50,7 @@ struct LimiterMaker::Instance {
   bool reads_request;
   Script::Argument request = Script::Nil{};  // a table, if its server passes requests on
   bool has_lost_wait = false;
+  std::array<bool, 3> has_returned{};  // from admit: the integer 0, the integer 1, anything else
   std::int64_t states = 0;
   std::mutex mutex;  // several regions may copy the same snapshot of a server at once
 };
@@ -112,6 +114,7 @@ class LimiterMaker::ScriptedLimiter final : public algorithms::Limiter {
     const std::optional<ScriptValue> result =
         script.call("admit", {state_, to_seconds(now), instance_.rule, instance_.request});
     const ScriptValue::Type type = result ? result->type : ScriptValue::Type::kNil;
+    note_truth_as_number(type == ScriptValue::Type::kInteger ? result->integer : -1);
     if ((type == ScriptValue::Type::kInteger || type == ScriptValue::Type::kNumber) &&
         result->number >= 0 && result->number <= kDelayMax) {
       has_admitted_ = true;
@@ -128,6 +131,17 @@ class LimiterMaker::ScriptedLimiter final : public algorithms::Limiter {
     }
     has_admitted_ = type == ScriptValue::Type::kBoolean && result->integer != 0;
     return {.admitted = has_admitted_};
+  }
+
+  /// A script that returns only 0 and 1 probably means false and true.
+  void note_truth_as_number(std::int64_t returned) {
+    auto& seen = instance_.has_returned;
+    const std::size_t sort = returned == 0 ? 0 : returned == 1 ? 1 : 2;
+    if (!std::exchange(seen.at(sort), true) && seen == std::array{true, true, false}) {
+      instance_.script.note_slip(
+          "admit returns 0 and 1, which are seconds to wait and let each request pass; to reject "
+          "one, return false");
+    }
   }
 
   std::int64_t count_remaining(Time /*now*/) override {

@@ -327,6 +327,11 @@ CapacityReport find_capacity(Trials& trials,
       .conditions = conditions,
       .slice = trials.slice(),
       .moves_peaks = trials.moves_peaks(),
+      .has_spikes = std::ranges::any_of(trials.whole_plan().parts,
+                                        [](const ScenarioPlan::Part& part) {
+                                          return part.plan.profile.load &&
+                                                 !part.plan.profile.load->spikes.empty();
+                                        }),
       .has_own_objectives = trials.has_own_objectives(),
       .scales_load = scales_load(trials, load)};
   announce_arithmetic(trials, report);

@@ -88,6 +88,7 @@ struct CapacityReport {
   std::string slice{};           ///< of the runs of the search; empty: the whole system
   std::optional<Burst> burst{};  ///< that tests the confirmed load
   bool moves_peaks = false;
+  bool has_spikes = false;
   std::string stop_reason{};  ///< empty if the search has ended by itself
   bool has_own_objectives = true;
   SearchEffort effort{};

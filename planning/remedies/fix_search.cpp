@@ -97,9 +97,18 @@ class FixSearch {
   void note_cold_start(const Examination& settled) {
     constexpr double kCheapEvents = 32e6;
     const Settings settings = settled_settings(written_.plan);
-    if (!settings.empty() && events_of_run(written_.plan) <= kCheapEvents) {
-      trials_.keep(cold_start_notices(trials_.run(written_), *settled.run, settings));
+    if (settings.empty() || events_of_run(written_.plan) > kCheapEvents) {
+      return;
     }
+    const RunResult written = trials_.run(written_);
+    Notices notices = cold_start_notices(written, *settled.run, settings);
+    // Objects that a cache has loaded together also expire together, perhaps after the run.
+    if (notices.all.empty() &&
+        !std::ranges::all_of(written.slow_processes, &SlowProcess::is_likely_harmless)) {
+      CompiledScenario cold = written_;
+      notices = cold_start_notices(trials_.run_on(cold, nullptr), *settled.run, settings);
+    }
+    trials_.keep(notices);
   }
 
   [[nodiscard]] std::optional<Guess> calculated(const Settings& further, double level) const {

@@ -6,6 +6,7 @@
 
 #include "reports/html/run_view.h"
 #include "reports/text/lists.h"
+#include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 
 namespace napkin::reports::html {
@@ -35,7 +36,7 @@ std::optional<std::string> window_of(const MeasureName& measure) {
 std::string in_words(const ExpectationResult& objective) {
   const MeasureName& text = objective.measure;
   const std::optional<std::string> when = window_of(text);
-  const std::string limit = with_unit(objective.limit, objective.unit);
+  const std::string limit = beside_limit(objective.limit, objective);
   const bool is_most = objective.comparison.starts_with('<');
   const bool is_none = objective.limit == 0 && (is_most || objective.comparison == "==");
   std::string words;

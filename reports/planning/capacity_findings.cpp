@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "reports/planning/capacity_limits.h"
+#include "reports/planning/margin_findings.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
@@ -94,7 +95,9 @@ std::string beside_wanted_text(const CapacityReport& report, double shown) {
   const double times = shown / wanted;
   return times < kWorthAFactor
              ? fmt::format(", just enough for its {}.", own)
-             : fmt::format(", {} times its {}.", with_prefix(two_digits(times)), own);
+             : fmt::format(", {} times its {}.",
+                           times < 10 ? factor_text(times) : with_prefix(two_digits(times)),
+                           own);
 }
 
 void answer_capacity(const CapacityReport& report, const std::string& name, Findings& answer) {
@@ -127,12 +130,12 @@ std::string recovery_text(const CapacityReport& report) {
   if (!recovery.too_high) {
     return fmt::format("At this load, the system recovers from {}.", burst);
   }
-  return fmt::format(
-      "A steady load of {} holds only until a burst: after {}, the system {}.",
-      report.answer.text(*report.confirmed),
-      burst,
-      recovery.load ? fmt::format("recovers only at up to {}", report.answer.text(*recovery.load))
-                    : "does not recover");
+  return fmt::format("A steady load of {} holds only until a burst: after {}, the system {}.",
+                     report.answer.text(*report.confirmed),
+                     burst,
+                     recovery.load ? fmt::format("recovers soon enough only at up to {}",
+                                                 report.answer.text(*recovery.load))
+                                   : "does not recover");
 }
 
 /// The one figure to plan with, if that is less than the system handles.
@@ -235,7 +238,15 @@ std::pair<double, const planning::Shortfall*> first_break(const CapacityReport& 
   return {whole == nullptr ? 0 : whole->load, whole == nullptr ? nullptr : &whole->shortfall};
 }
 
-std::string first_break_text(const CapacityReport& report) {
+/// The settings for a load. `name` is that of its parameter.
+std::vector<std::string> settings_at(const CapacityReport& report,
+                                     const std::string& name,
+                                     double load) {
+  const LoadParameter& parameter = report.answer.parameter;
+  return name == "load" ? std::vector{"load=" + parameter.text(load)} : parameter.settings(load);
+}
+
+std::string first_break_text(const CapacityReport& report, const std::string& name) {
   const auto [load, shortfall] = first_break(report);
   if (shortfall == nullptr) {
     return "";
@@ -243,7 +254,12 @@ std::string first_break_text(const CapacityReport& report) {
   const std::string harm = shortfall->broken && shortfall->failure.empty()
                                ? miss_clause(*shortfall->broken)
                                : harm_clause(*shortfall);
-  return harm.empty() ? "" : fmt::format("At {}, {}.", report.answer.text(load), harm);
+  // The options that show a later miss do so only at this load.
+  std::string options;
+  for (const std::string& setting : settings_at(report, name, load)) {
+    options += harm.contains("To see it: ") ? " " + option_for(setting) : "";
+  }
+  return harm.empty() ? "" : fmt::format("At {}, {}{}.", report.answer.text(load), harm, options);
 }
 
 /// The command that tests the largest load. `name` is that of its parameter.
@@ -253,9 +269,7 @@ std::string check_command(const CapacityReport& report, Invocation asked, const 
   if (name == "load" && parameter.unit() == "1/s") {
     std::erase_if(asked.settings, [](const std::string& one) { return one.starts_with("load="); });
   }
-  const std::vector<std::string> settings =
-      name == "load" ? std::vector{"load=" + parameter.text(load)} : parameter.settings(load);
-  return command_to_test(report.conditions, asked, settings, report.settled);
+  return command_to_test(report.conditions, asked, settings_at(report, name, load), report.settled);
 }
 
 }  // namespace
@@ -333,9 +347,9 @@ Findings findings_of(const CapacityReport& report,
   if (report.recovery && report.recovery->too_high) {
     answer.say(recovery_text(report));
     answer.say(why_not_text(report.recovery->shortfall));
-    answer.note(first_break_text(report));
+    answer.note(first_break_text(report, name));
   } else {
-    answer.say(first_break_text(report));
+    answer.say(first_break_text(report, name));
     answer.note(recovery_text(report));
   }
   if (const auto* const first = found.first_missed(); first != nullptr && !found.capacity.load) {
@@ -361,6 +375,9 @@ Findings findings_of(const CapacityReport& report,
   if (!report.conditions.survive.empty()) {
     answer.label("Basis", "the table is that of a run without a loss");
     answer.note(kBusiestDie);
+  }
+  if (report.has_spikes) {
+    answer.label("Basis", "the table leaves out short spikes of the load");
   }
   answer.note(advised_load(report) ? kWhyAdvisedUse : "");
   answer.note(report.moves_peaks ? kMovedPeaks : "");

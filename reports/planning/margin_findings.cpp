@@ -192,7 +192,8 @@ void add_next(const MarginReport& report, const Invocation& asked, Findings& ans
     answer.next(asked.command(
         "why", collapse->settings, " --duration " + format_quantity(collapse->shown_after)));
   } else if (report.written != Verdict::kMet) {
-    answer.next(report.has_search ? asked.command("plan", {}, " --fix") : asked.command("check"));
+    // `why` also has an answer if no change of the design helps.
+    answer.next(asked.command(report.has_search ? "why" : "check"));
   } else if (first != nullptr) {
     answer.next(first->input.sort == Sort::kCpuTime
                     ? "napkin help calibrate"

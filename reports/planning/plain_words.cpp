@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/planning/search_text.h"
+#include "reports/verdicts.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
@@ -71,8 +72,8 @@ std::string miss_clause(const ExpectationResult& objective) {
                        objective.reason.empty() ? "" : ": ",
                        objective.reason);
   }
-  const std::string value = with_unit(*objective.value, objective.unit);
-  const std::string limit = with_unit(objective.limit, objective.unit);
+  const std::string value = beside_limit(*objective.value, objective);
+  const std::string limit = beside_limit(objective.limit, objective);
   const bool is_most = objective.comparison.starts_with('<');
   if (objective.verdict != Verdict::kMissed && holds(objective)) {
     return fmt::format(

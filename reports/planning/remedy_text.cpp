@@ -241,13 +241,13 @@ std::string lost_part_text(const planning::LostPart& part, const ExpectationResu
   }
   const bool ends =
       find_in(part.with_replica->episodes, EpisodeState::kLasting, &Episode::state) == nullptr;
-  return fmt::format("{} Give it a replica: with --set {}, {} is {}, {}.",
+  return fmt::format("{} A replica {}: with --set {}, {} is {}.",
                      text,
+                     ends ? "ends the outage, but too late for this objective"
+                          : "does not take over within the run (fail_over_after)",
                      part.replica.settings(part.replica.values.front()).front(),
                      then->measure.text,
-                     judged_line(*then).measured,
-                     ends ? "and the outage ends, although too late for this objective"
-                          : "but it does not take over within the run (fail_over_after)");
+                     judged_line(*then).measured);
 }
 
 }  // namespace napkin::reports

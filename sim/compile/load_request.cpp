@@ -140,6 +140,17 @@ void slice(const LoadRequest& request,
   if (diagnostics.empty()) {
     loaded.plan.warnings.push_back(
         {mark, 1, slice_text(whole, loaded.plan, parts), {}, NoticeCode::kSlice, request.slice});
+    for (const ForecastLoad& load : idler_in_slice(whole, loaded.plan)) {
+      if (load.load > 1 && !load.bound.may_be_less) {
+        loaded.plan.warnings.push_back(
+            {mark,
+             1,
+             "only the whole system is overloaded, not this slice (" + load.in_words() + ")",
+             {},
+             NoticeCode::kLoadNotReached,
+             load.part->name});
+      }
+    }
   }
   for (const std::string& one : left_out) {
     loaded.plan.warnings.push_back({mark, 1, "not in this slice: " + one, {}});

@@ -306,8 +306,18 @@ std::vector<Setting> slice_settings(const ScenarioPlan& plan, std::int64_t parts
   return std::move(slicer).take();
 }
 
-std::string slice_text(const ScenarioPlan& whole, const ScenarioPlan& slice, std::int64_t parts) {
+std::vector<ForecastLoad> idler_in_slice(const ScenarioPlan& whole, const ScenarioPlan& slice) {
   constexpr double kClearlyLess = 0.9;
+  const std::vector<ForecastLoad> own = forecast_loads(Traffic(slice));
+  std::vector<ForecastLoad> loads = forecast_loads(Traffic(whole));
+  std::erase_if(loads, [&own](const ForecastLoad& load) {
+    const auto same = std::ranges::find(own, load.name(), &ForecastLoad::name);
+    return same == own.end() || same->load >= kClearlyLess * load.load;
+  });
+  return loads;
+}
+
+std::string slice_text(const ScenarioPlan& whole, const ScenarioPlan& slice, std::int64_t parts) {
   const auto rate = [](double load) { return reports::with_unit(load, "1/s"); };
   const Traffic traffic(whole);
   std::string text = fmt::format("This is a slice: 1/{} of the system", parts);
@@ -319,13 +329,9 @@ std::string slice_text(const ScenarioPlan& whole, const ScenarioPlan& slice, std
                           rate(reports::two_digits(times * load)));
     }
   }
-  const std::vector<ForecastLoad> own = forecast_loads(Traffic(slice));
   std::vector<std::string> idler;
-  for (const ForecastLoad& load : forecast_loads(traffic)) {
-    const auto same = std::ranges::find(own, load.name(), &ForecastLoad::name);
-    if (same != own.end() && same->load < kClearlyLess * load.load) {
-      add_once(idler, load.part->name);
-    }
+  for (const ForecastLoad& load : idler_in_slice(whole, slice)) {
+    add_once(idler, load.part->name);
   }
   return idler.empty()
              ? text

@@ -7,6 +7,7 @@
 #include <vector>       // vector
 
 #include "sim/model/component_model.h"
+#include "sim/model/forecast.h"
 #include "sim/scenario/setting.h"
 #include "sim/spec/scenario_plan.h"
 
@@ -29,6 +30,11 @@ namespace napkin {
                                               const ComponentModel& component,
                                               std::int64_t instances,
                                               std::int64_t parts);
+
+/// The servers that are clearly busier in the whole system than in its slice, with their loads in
+/// the whole system.
+[[nodiscard]] std::vector<ForecastLoad> idler_in_slice(const ScenarioPlan& whole,
+                                                       const ScenarioPlan& slice);
 
 /// "This is a slice: 1/4 of the system. The whole system gets 200k/s, and by arithmetic ...".
 [[nodiscard]] std::string slice_text(const ScenarioPlan& whole,

@@ -50,7 +50,7 @@ std::string MachineKeys::description() const {
     text += ", " + format_quantity(QuantityKind::kBytes, computer.memory_bytes);
   }
   if (const std::optional<double> total = price_per_hour()) {
-    const double each = *total / static_cast<double>(count);
+    const double each = round_to_digits(*total / static_cast<double>(count), 6);
     text += ", " + format_quantity(QuantityKind::kMoney, each) + " an hour";
     text += price ? "" : fmt::format(" ({}, list of {})", type->provider, type->date);
   }

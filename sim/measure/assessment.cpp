@@ -96,9 +96,12 @@ std::optional<FullPart> full_part(const RunResult& result) {
   for (const ComponentResult& component : result.components) {
     for (const InstanceResult& instance : component.instances) {
       for (const ResourceResult& resource : instance.resources) {
-        if (!resource.is_meant_to_reject &&
-            taken_share(resource) > (full ? full->busy : kBusyMost)) {
-          full = {component.name, taken_share(resource)};
+        // A limiter with a small burst rejects so many requests that it never uses its whole rate.
+        const double offered =
+            resource.name == "limit" ? std::min(resource.lasting().demand, 1.0) : 0;
+        const double busy = std::max(taken_share(resource), offered);
+        if (!resource.is_meant_to_reject && busy > (full ? full->busy : kBusyMost)) {
+          full = {component.name, busy};
         }
       }
     }

@@ -11,11 +11,11 @@ namespace napkin {
 
 std::string_view to_string(PhaseType type) {
   constexpr std::string_view kTexts[] = {
-      "credits_end",      "allowance_ends", "memory_fills",  "waits_end",     "collection",
-      "engine_writes",    "cache_fades",    "write_back",    "rare_request",  "timer",
-      "scaling",          "repeated_event", "change_ends",   "fault_ends",    "reaction",
-      "answers_expire",   "level_grows",    "slow_requests", "backlog_grows", "own_algorithm",
-      "script_threshold", "day_peak",       "overload",      "lump"};
+      "credits_end",   "allowance_ends",   "memory_fills",   "waits_end",     "collection",
+      "engine_writes", "cache_fades",      "cache_fills",    "write_back",    "rare_request",
+      "timer",         "scaling",          "repeated_event", "change_ends",   "fault_ends",
+      "reaction",      "answers_expire",   "level_grows",    "slow_requests", "backlog_grows",
+      "own_algorithm", "script_threshold", "day_peak",       "overload",      "lump"};
   static_assert(std::size(kTexts) == static_cast<std::size_t>(PhaseType::kLump) + 1);
   return kTexts[static_cast<std::size_t>(type)];
 }
@@ -43,6 +43,14 @@ void SlowProcesses::add(SlowProcess process) {
   const auto place =
       std::ranges::upper_bound(all_, process.next_phase, {}, &SlowProcess::next_phase);
   all_.insert(place, std::move(process));
+}
+
+void SlowProcesses::add_own_algorithm(std::string subject) {
+  add({.type = PhaseType::kOwnAlgorithm,
+       .subject = std::move(subject),
+       .next_phase = add_saturating(now_, now_),
+       .is_likely_harmless = true,
+       .is_open_ended = true});
 }
 
 Time time_after(Time since, double seconds) {

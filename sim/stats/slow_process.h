@@ -22,6 +22,7 @@ enum class PhaseType : std::uint8_t {
   kCollection,
   kEngineWrites,  ///< A storage engine merges its runs, or writes its changed pages.
   kCacheFades,
+  kCacheFills,  ///< A cache that evicts nothing begins to refuse writes.
   kWriteBack,
   kRareRequest,
   kTimer,  ///< A key with the role kPeriod acts.
@@ -84,6 +85,9 @@ class SlowProcesses {
   /// Leaves out a phase whose effect the stretch has measured. Equal processes of several instances
   /// become one, with the first phase and the largest harm.
   void add(SlowProcess process);
+
+  /// Adds an algorithm of the user, which may act at any time.
+  void add_own_algorithm(std::string subject = {});
 
   /// In the order of their phases.
   [[nodiscard]] const std::vector<SlowProcess>& all() const { return all_; }

@@ -38,8 +38,9 @@ struct VerbTraits {
 
 /// An event in clauses. Empty ones follow from the traits of its verb.
 struct EventWords {
-  std::string began{};  ///< "east and west lost contact"
-  std::string ended{};  ///< "east and west were connected again"
+  std::string began{};   ///< "east and west lost contact"
+  std::string ended{};   ///< "east and west were connected again"
+  std::string manner{};  ///< how its target has met callers: "refused connections"; may be empty
 
   friend bool operator==(const EventWords&, const EventWords&) = default;
 };

@@ -250,6 +250,8 @@ add_test(NAME Scripts.HaveTheirPublishedEffects
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scripts/published.py $<TARGET_FILE:napkin>)
 add_test(NAME Scripts.CountAsTheirBuiltInTwins
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scripts/twins.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.FindHiddenMisses
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/hidden_misses.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WeighsEachDoubt
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/doubts.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RunsTheExamplesOfItsHelp

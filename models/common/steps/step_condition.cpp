@@ -124,6 +124,20 @@ std::optional<StepCondition::Clause> StepCondition::read_result(std::string_view
   return clause;
 }
 
+std::vector<Time> StepCondition::moments() const {
+  std::vector<Time> moments;
+  for (const Clause& clause : clauses_) {
+    const std::optional<double> time =
+        clause.left.is_lone(StepSlot::Place::kNow)    ? clause.right.constant()
+        : clause.right.is_lone(StepSlot::Place::kNow) ? clause.left.constant()
+                                                      : std::nullopt;
+    if (time > 0.0) {
+      moments.push_back(Law::to_duration(*time));
+    }
+  }
+  return moments;
+}
+
 bool StepCondition::holds(const StepFrame& frame, Time now, RandomStream& random) const {
   const auto holds = [&](const Clause& clause) { return clause.holds(frame, now, random); };
   return any_ ? std::any_of(clauses_.begin(), clauses_.end(), holds)

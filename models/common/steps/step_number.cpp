@@ -1,5 +1,6 @@
 #include "models/common/steps/step_number.h"
 
+#include <algorithm>
 #include <array>
 
 #include <fmt/format.h>
@@ -85,6 +86,16 @@ double StepNumber::number(const StepFrame& frame, Time now, RandomStream& random
     values[index] = number_at(slots_[index], frame, now);
   }
   return formula_->compute(values).value_or(0);
+}
+
+bool StepNumber::follows_clock() const {
+  return !slots_.empty() && std::ranges::all_of(slots_, [](const StepSlot& slot) {
+    return slot.place == StepSlot::Place::kNow;
+  });
+}
+
+std::optional<double> StepNumber::constant() const {
+  return formula_ && slots_.empty() ? formula_->compute({}) : std::nullopt;
 }
 
 std::uint64_t StepNumber::whole(const StepFrame& frame, Time now, RandomStream& random) const {

@@ -60,6 +60,12 @@ class StepNumber {
     return lone_ && slots_.front().place == place;
   }
 
+  /// True if it is a formula of `now` alone.
+  [[nodiscard]] bool follows_clock() const;
+
+  /// Nothing unless it is a formula without names.
+  [[nodiscard]] std::optional<double> constant() const;
+
   /// True if it is the name of a reply, or of its missing keys: it may stand for a list.
   [[nodiscard]] bool may_be_list() const {
     return is_lone(StepSlot::Place::kReply) || is_lone(StepSlot::Place::kReplyMissing);
@@ -94,6 +100,9 @@ class StepCondition {
                 const StepReporter& report);
 
   [[nodiscard]] bool holds(const StepFrame& frame, Time now, RandomStream& random) const;
+
+  /// The constant times that it compares `now` with.
+  [[nodiscard]] std::vector<Time> moments() const;
 
  private:
   struct Clause {

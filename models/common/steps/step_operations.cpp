@@ -230,6 +230,26 @@ Caller::Counts StepRunners::calls() const {
   return sum;
 }
 
+void StepRunners::report_slow_processes(SlowProcesses& processes) const {
+  Duration longest{0};
+  for (const auto& runner : runners_) {
+    if (!runner) {
+      continue;
+    }
+    longest = std::max(longest, runner->longest_open_wait());
+    for (const Time moment : runner->program().moments) {
+      if (moment >= processes.now()) {
+        processes.add(
+            {.type = PhaseType::kTimer, .next_phase = moment, .detail = "a condition on now"});
+      }
+    }
+    if (runner->program().follows_clock) {
+      processes.add_own_algorithm();
+    }
+  }
+  processes.add({.type = PhaseType::kWaitsEnd, .next_phase = longest});
+}
+
 void StepRunners::restart_statistics() {
   for (const auto& runner : runners_) {
     if (runner) {

@@ -14,6 +14,7 @@
 #include "sim/component/directory.h"
 #include "sim/component/jump_limit.h"
 #include "sim/component/profile.h"
+#include "sim/stats/slow_process.h"
 
 namespace napkin::components {
 
@@ -72,6 +73,9 @@ class StepRunners {
   /// The calls of all steps.
   [[nodiscard]] Caller::Counts calls() const;
   void restart_statistics();
+
+  /// Declares the end of the waits that formulas have given, and the steps that go by the clock.
+  void report_slow_processes(SlowProcesses& processes) const;
 
  private:
   std::vector<std::unique_ptr<StepRunner>> runners_;  // by operation; null if it has none

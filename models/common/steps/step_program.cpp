@@ -4,6 +4,7 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::components {
 
@@ -65,6 +66,14 @@ class StepCompiler {
     return actions;
   }
 
+  void note_schedule(const StepAction& action) {
+    program_.follows_clock = program_.follows_clock || action.time.follows_clock();
+    program_.moments = joined(std::move(program_.moments), action.condition.moments());
+    for (const StepCondition& condition : action.conditions) {
+      program_.moments = joined(std::move(program_.moments), condition.moments());
+    }
+  }
+
   StepAction prepare(const Step& step) {
     StepAction action;
     action.step = &step;
@@ -102,6 +111,7 @@ class StepCompiler {
       default:
         break;
     }
+    note_schedule(action);
     action.outer_hold = hold_;
     if (step.hold) {  // no formula can name this variable
       hold_ = scope_.add_variable("hold " + std::to_string(action.number), QuantityKind::kNumber);

@@ -66,7 +66,9 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
       }
       case Kind::kWait: {
         const Time since = host_.kernel().now();
-        co_await host_.sleep(action.time.duration(frame, since, random_));
+        const Duration wait = action.time.duration(frame, since, random_);
+        longest_open_wait_ = std::max(longest_open_wait_, action.step->wait->law ? 0s : wait);
+        co_await host_.sleep(wait);
         host_.note(frame.request.trace, TimeCause::kDelay, since);
         break;
       }

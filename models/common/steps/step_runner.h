@@ -37,6 +37,11 @@ class StepRunner {
   [[nodiscard]] Caller::Counts counts() const;
   void restart_statistics();
 
+  [[nodiscard]] const StepProgram& program() const { return program_; }
+
+  /// The longest of the waits that have begun and that a formula has given. No profile knows these.
+  [[nodiscard]] Duration longest_open_wait() const { return longest_open_wait_; }
+
  private:
   struct Sweep;
   struct Share;
@@ -169,6 +174,7 @@ class StepRunner {
   std::vector<MessageTarget> targets_;                 // by StepProgram::messages
   std::set<std::pair<const StepAction*, const HolderTimes*>> timed_blocks_;  // never iterated
   std::vector<std::vector<Int128*>> holder_sums_;  // by caller; empty if no block holds anything
+  Duration longest_open_wait_{0};
 };
 
 }  // namespace napkin::components

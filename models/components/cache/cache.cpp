@@ -281,43 +281,43 @@ void Cache::limit_jump(JumpLimit& limit) const {
 }
 
 /// A cache that does not evict fails only once it is full, which may be long after the run.
-void Cache::report_filling(Notices& notices) const {
-  const CacheMemoryKeys& keys = options_.memory;
-  const CacheCounts sum = counts();
+std::int64_t Cache::refused_puts() const {
   std::int64_t refused = 0;
   for (const auto& server : servers_) {
     refused += server->counts().refused;
   }
-  if (refused > 0) {
-    notices.add(NoticeCode::kRejections,
-                name(),
-                worded("{cache} was full, and refused {puts} puts because it evicts nothing",
-                       {{"cache", name()}, {"puts", refused}}));
-  }
-  if (options_.evicts || sum.gained <= 0 || refused > 0) {
+  return refused;
+}
+
+/// A cache that evicts nothing fills up, unless its objects expire first. If that takes more than a
+/// month, its owners have time to act.
+void Cache::report_slow_processes(SlowProcesses& processes) const {
+  constexpr Duration kMonth = 720h;
+  const CacheMemoryKeys& keys = options_.memory;
+  const CacheCounts sum = counts();
+  if (options_.evicts || sum.gained <= 0 || refused_puts() > 0) {
     return;
   }
+  const Time now = region().kernel().now();
   const auto room = static_cast<double>(keys.memory.value_or(keys.capacity) * options_.replicas);
   const auto used = static_cast<double>(sum.stored.value_or(sum.objects));
-  const double seconds = to_seconds(region().kernel().now()) * (room - used) / used *
-                         static_cast<double>(sum.objects) / static_cast<double>(sum.gained);
-  constexpr Duration kMonth = 720h;
+  const double seconds = to_seconds(now) * (room - used) / used * static_cast<double>(sum.objects) /
+                         static_cast<double>(sum.gained);
   const Duration life = keys.renew_on_read ? kMonth : keys.ttl.value_or(kMonth);
-  if (seconds < to_seconds(life - region().kernel().now())) {
-    notices.add_gap(
-        name(),
-        worded("{cache} evicts nothing and still grows; at this rate, it is full and refuses "
-               "writes after {seconds:.0f}s more",
-               {{"cache", name()}, {"seconds", seconds}}),
-        {.worsens = {std::string(Risk::kOutage)},
-         .effect = name() + " may fill up later, and then refuses writes",
-         .seconds = to_seconds(kMonth)});
+  if (seconds < to_seconds(life - now)) {
+    processes.add(
+        {.type = PhaseType::kCacheFills, .next_phase = time_after(processes.now(), seconds)});
   }
 }
 
 void Cache::report_notices(Notices& notices) const {
   WithClients::report_notices(notices);
-  report_filling(notices);
+  if (const std::int64_t refused = refused_puts(); refused > 0) {
+    notices.add(NoticeCode::kRejections,
+                name(),
+                worded("{cache} was full, and refused {puts} puts because it evicts nothing",
+                       {{"cache", name()}, {"puts", refused}}));
+  }
   constexpr std::int64_t kReadsMin = 20;
   const auto is_only_read = [this](const Endpoint* server) {
     return std::ranges::none_of(server->counts(), [this](const OperationCounts& one) {

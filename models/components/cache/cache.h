@@ -46,6 +46,7 @@ class Cache : public WithMembers<WithClients<>>, public ShowsInside {
   void restart_statistics() override;
   void report(ComponentResult& result) const override;
   void report_notices(Notices& notices) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
 
   void limit_jump(JumpLimit& limit) const override;
 
@@ -57,7 +58,7 @@ class Cache : public WithMembers<WithClients<>>, public ShowsInside {
   void clear();
 
  protected:
-  void report_filling(Notices& notices) const;
+  [[nodiscard]] std::int64_t refused_puts() const;
 
   [[nodiscard]] const CacheServer& server(std::size_t index) const { return *servers_[index]; }
 

@@ -155,6 +155,9 @@ void Clients::report_assumptions(std::vector<std::string>& assumptions) const {
 }
 
 void Clients::report_slow_processes(SlowProcesses& processes) const {
+  if (devices_) {
+    devices_->steps().report_slow_processes(processes);
+  }
   if (!options_.holds.empty()) {
     devices_->held().report_slow_processes(processes);
   }

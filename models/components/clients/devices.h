@@ -45,6 +45,8 @@ class Clients::Devices final : public Endpoint {
 
   [[nodiscard]] const Held& held() const { return *held_; }
 
+  [[nodiscard]] const StepRunners& steps() const { return steps_; }
+
   void restart_counts();
   void count_lost(const FailedRequest& message);
   void add_watcher(const std::string& operation, OperationWatcher& watcher);

@@ -77,6 +77,12 @@ void add_long_waits(const ScenarioPlan& plan, const RunResult& result, SlowProce
     for (const Profile::Operation& operation : part.plan.profile.operations) {
       end = std::max(end, end_of_waits(operation));
     }
+    // Only the run knows the waits that formulas give.
+    for (const SlowProcess& one : result.slow_processes) {
+      if (one.type == PhaseType::kWaitsEnd && one.subject == part.name) {
+        end = std::max(end, one.next_phase);
+      }
+    }
     if (all.has_measured(end)) {
       continue;
     }
@@ -360,7 +366,8 @@ std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResul
     const auto is_its_quota = [&declared](const ResourceForecast& one) {
       return declared.type == PhaseType::kAllowanceEnds && one.part->name == declared.subject;
     };
-    if (std::ranges::none_of(quotas, is_its_quota) && !is_emptied_in_time(plan, result, declared)) {
+    if (declared.type != PhaseType::kWaitsEnd && std::ranges::none_of(quotas, is_its_quota) &&
+        !is_emptied_in_time(plan, result, declared)) {
       all.add(declared);
     }
   }

@@ -25,6 +25,7 @@ constexpr PhaseWords kPhaseWords[] = {
     {PhaseType::kCollection, "the garbage collector of {subject} pauses it after {time}"},
     {PhaseType::kEngineWrites, "the storage engine of {subject} rewrites its data after {time}"},
     {PhaseType::kCacheFades, "{subject} loses the objects of its start within {time}"},
+    {PhaseType::kCacheFills, "{subject} evicts nothing, so it refuses writes after {time}"},
     {PhaseType::kWriteBack, "{subject} writes to its store only after {time}"},
     {PhaseType::kRareRequest, "{subject} calls {detail} within {time}"},
     {PhaseType::kTimer, "{detail} acts after {time}"},

@@ -16,14 +16,6 @@ namespace {
 /// A number that takes longer to reach is a constant of a hash, or stands for infinity.
 constexpr Duration kLatestThreshold = 366 * 24h;
 
-void add_undated(const std::string& subject, SlowProcesses& all) {
-  all.add({.type = PhaseType::kOwnAlgorithm,
-           .subject = subject,
-           .next_phase = add_saturating(all.now(), all.now()),
-           .is_likely_harmless = true,
-           .is_open_ended = true});
-}
-
 /// A threshold in the last fifth of the time is still pending, because few requests have met it.
 void add_thresholds(const ScriptThresholds& thresholds,
                     const std::string& subject,
@@ -89,7 +81,7 @@ void add_script_phases(const ScenarioPlan& plan, const RunResult& result, SlowPr
   for (const ComponentModel& component : model.components()) {
     const std::string subject = plan.common_name(*component.part);
     if (!component.unknown_policies.empty()) {
-      add_undated(subject, all);
+      all.add_own_algorithm(subject);
     }
     for (const ScriptThresholds& script : component.scripts) {
       add_thresholds(script, subject, rate_of_instance(result, component.name()), all);
@@ -97,7 +89,7 @@ void add_script_phases(const ScenarioPlan& plan, const RunResult& result, SlowPr
   }
   for (const Control& control : plan.controls) {
     if (control.script) {
-      add_undated(control.name, all);
+      all.add_own_algorithm(control.name);
       add_next_step(control, result, all);
       add_thresholds(
           thresholds_of(*control.script), control.name, 1 / to_seconds(control.every), all);

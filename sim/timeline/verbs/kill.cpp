@@ -14,6 +14,10 @@ struct Kill final : HostVerb {
 
   void end(Host& host) const override { host.restart(); }
 
+  [[nodiscard]] EventWords words() const override {
+    return {.manner = power_fails ? "" : "refused connections"};
+  }
+
   [[nodiscard]] PlaceEffect on_places() const override { return {true, "restart"}; }
 
   [[nodiscard]] std::optional<MoveCause> move_at(const Address& component) const override {

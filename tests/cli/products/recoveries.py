@@ -54,7 +54,7 @@ class Redis(unittest.TestCase):
         roomy = puts(ttl="4s", **strict)
         self.assertEqual((values(roomy), roomy["warnings"]), ([0], []))
         self.assertAlmostEqual(values(puts(ttl="10s", **strict))[0], 200, delta=10)
-        self.assertIn("evicts nothing and still grows", " ".join(puts("3s", **strict)["warnings"]))
+        self.assertIn("evicts nothing, so it refuses writes after", " ".join(puts("3s", **strict)["warnings"]))
 
 
 class Postgres(unittest.TestCase):

@@ -86,6 +86,11 @@ class Outcomes(Scripts):
           return servers[1] end"""
         self.assertEqual(sorted(self.printed(FRONT, script)), ["0 0 1", "1 1 1"])
 
+    def test_a_limiter_that_answers_in_zeros_and_ones_is_told_what_they_mean(self):
+        script = "n = 0\nfunction admit() n = n + 1; return n % 2 end"
+        self.assertIn("admit returns 0 and 1, which are seconds to wait", self.slips(GATE, script))
+        self.assertEqual(self.slips(GATE, script.replace("n % 2", "n % 2 == 0")), "")
+
     def test_it_learns_how_each_call_ended(self):
         script = FIRST + """function finished(server, latency, now, status, load)
           seen = seen or {}
