@@ -145,9 +145,13 @@ std::string latencies(const OperationResult& operation,
   const std::string labels = run_labels(result) + "," + label("operation", operation.name);
   const HistogramSeries& series = operation.latencies;
   std::string text;
-  Histogram total(2);
+  std::map<std::int64_t, std::int64_t> within;  // by limit, the requests of all windows so far
+  std::int64_t count = 0;
+  Int128 sum = 0;
   for (std::size_t index = 0; index < series.size(); ++index) {
-    total.merge(series.at(index));
+    const Histogram& window = series.at(index);
+    count += window.count();
+    sum += window.sum();
     const auto at = end_of(series.windows(), index, result.duration);
     const auto add = [&](std::string_view name, const std::string& value) {
       text += sample(fmt::format("napkin_latency_seconds_{}", name), labels, value, at);
@@ -157,15 +161,15 @@ std::string latencies(const OperationResult& operation,
           "napkin_latency_seconds_bucket",
           fmt::format(
               "{},le=\"{}{}\"", labels, seconds(limit), limit % 1'000'000'000 == 0 ? ".0" : ""),
-          per_replication(total.count_at_or_below(limit), result),
+          per_replication(within[limit] += window.count_at_or_below(limit), result),
           at);
     }
     text += sample("napkin_latency_seconds_bucket",
                    labels + ",le=\"+Inf\"",
-                   per_replication(total.count(), result),
+                   per_replication(count, result),
                    at);
-    add("count", per_replication(total.count(), result));
-    add("sum", seconds(static_cast<std::int64_t>(total.sum() / result.replications)));
+    add("count", per_replication(count, result));
+    add("sum", seconds(static_cast<std::int64_t>(sum / result.replications)));
   }
   return text;
 }

@@ -132,7 +132,7 @@ inline bool Packet::stopped_at(Host& host) {
 }
 
 /// True if the network card of `host` does not have all of it yet. The packet then arrives again.
-inline bool Packet::waits_for_card(Host& host, std::uint32_t bytes) {
+[[gnu::always_inline]] inline bool Packet::waits_for_card(Host& host, std::uint32_t bytes) {
   const Duration flowed = std::exchange(flowed_, Duration::zero());
   if (!needs_card_ || !host.up()) {
     return false;

@@ -40,7 +40,13 @@ def features_of(node: Node) -> Iterator[str]:
             yield from features_of(value)
 
 
-def ailment_of(result: dict) -> str:
+def lacks_copies(part: dict) -> bool:
+    """A store that needs more copies than it has refuses all writes."""
+    replicas = part.get("replicas")
+    return isinstance(replicas, int) and part.get("in_sync_min", 1) > replicas
+
+
+def ailment_of(result: dict, system: dict) -> str:
     """Why a run without faults is unhealthy; empty if it is healthy, or if nothing explains its failures."""
     requests = [operation["requests"] for operation in result["operations"]]
     instances = [instance for component in result["components"] for instance in component["instances"]]
@@ -58,8 +64,11 @@ def ailment_of(result: dict) -> str:
                   for component in result["components"] for failure in component["failures_caused"]
                   if component["kind"] not in FORWARDERS]
         # A result does not list the parts of a provider.
-        is_limited = any(failure["kind"] == "rate_limited" for failure in failures)
-        return max(causes)[1] if causes else "no answer: rate_limited from a provider" if is_limited else ""
+        if not causes and any(failure["kind"] == "rate_limited" for failure in failures):
+            return "no answer: rate_limited from a provider"
+        if not causes and any(lacks_copies(part) for part in system["components"].values()):
+            return "no answer: too few copies at a provider"
+        return max(causes)[1] if causes else ""
     return "" if all(one["completed"] for one in requests) else "idle: an operation has no requests"
 
 
@@ -71,11 +80,11 @@ class Sample:
         self.kept: list[set[str]] = []  # the features of each system
         self.discarded: list[str] = []  # the reason for each system
 
-    def reason_to_discard(self, file: pathlib.Path) -> str:
+    def reason_to_discard(self, file: pathlib.Path, system: dict) -> str:
         """A system that meets a defect of napkin is kept, so that the test reports it."""
         ended = call(self.declared, "run", file, "--json", "--set", "run.trace=false", "--max-events", "300k")
         if ended.returncode in (0, 1, 3):
-            return ailment_of(json.loads(ended.stdout))
+            return ailment_of(json.loads(ended.stdout), system)
         return {2: "invalid: only the run refuses it", 4: "high load: too many events"}.get(ended.returncode, "")
 
     def try_batch(self, seeds: range, test: Callable) -> list:
@@ -90,7 +99,7 @@ class Sample:
                 for file, draw in draws.items():
                     if file not in valid:
                         self.discarded.append("invalid: " + re.sub(r"\w+_\d+\S*", "X", draw.last_mistake))
-                    elif reason := draw.flaw_of(valid[file]) or self.reason_to_discard(file):
+                    elif reason := draw.flaw_of(valid[file]) or self.reason_to_discard(file, valid[file]):
                         self.discarded.append(reason)
                     else:
                         seed = pending.pop(file)
