@@ -13,7 +13,7 @@ components:
     requests: [{call: profiles.get, share: 70%}, {call: profiles.put, share: 30%}]
   profiles: {kind: key_value, nodes: 4, move_bytes: 4KiB}
 
-run: {seed: 1, duration: 20s}
+run: {seed: 1, duration: 20s, replications: 5}      # one run cannot tell the p99 during the copy
 
 timeline:
   - {at: 10s, add: {to: profiles, nodes: 2}}
