@@ -45,6 +45,12 @@ inline void StepRunner::count_for_holders(const StepAction& call, Time since) {
   }
 }
 
+inline Duration StepRunner::sample_wait(const StepAction& action, const StepFrame& frame) {
+  const Duration wait = action.time.duration(frame, host_.kernel().now(), random_);
+  longest_open_wait_ = std::max(longest_open_wait_, action.step->wait->law ? 0s : wait);
+  return wait;
+}
+
 Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
                                      StepFrame& frame,
                                      Time deadline) {
@@ -66,9 +72,7 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
       }
       case Kind::kWait: {
         const Time since = host_.kernel().now();
-        const Duration wait = action.time.duration(frame, since, random_);
-        longest_open_wait_ = std::max(longest_open_wait_, action.step->wait->law ? 0s : wait);
-        co_await host_.sleep(wait);
+        co_await host_.sleep(sample_wait(action, frame));
         host_.note(frame.request.trace, TimeCause::kDelay, since);
         break;
       }

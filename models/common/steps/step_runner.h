@@ -105,6 +105,7 @@ class StepRunner {
                             Time deadline);
 
   [[nodiscard]] Duration sample_work(const StepAction& action, const StepFrame& frame);
+  [[nodiscard]] Duration sample_wait(const StepAction& action, const StepFrame& frame);
   [[nodiscard]] static bool takes_no_time(std::span<const StepAction> actions);
   Status run_at_once(std::span<const StepAction> actions, StepFrame& frame, Time deadline);
   [[nodiscard, gnu::noinline]] Call plain_call(const StepAction& action,

@@ -101,6 +101,21 @@ void declare_misses(Declaration<CacheOptions>& keys) {
       .weakens();
 }
 
+void declare_work(Declaration<CacheOptions>& keys) {
+  keys.law("get", &CacheOptions::get)
+      .otherwise("20us")
+      .role(KeyRole::kCpuTime)
+      .help("CPU time of a lookup")
+      .given()
+      .lumps(Lumping::kTime);
+  keys.law("put", &CacheOptions::put)
+      .otherwise("20us")
+      .role(KeyRole::kCpuTime)
+      .help("CPU time of a put or delete")
+      .given()
+      .lumps(Lumping::kTime);
+}
+
 }  // namespace
 
 void declare(Declaration<CacheOptions>& keys) {
@@ -146,18 +161,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .lumps(Lumping::kSteady);
   keys.include(&CacheOptions::memory);
   declare_contents(keys);
-  keys.law("get", &CacheOptions::get)
-      .otherwise("20us")
-      .role(KeyRole::kCpuTime)
-      .help("CPU time of a lookup")
-      .given()
-      .lumps(Lumping::kTime);
-  keys.law("put", &CacheOptions::put)
-      .otherwise("20us")
-      .role(KeyRole::kCpuTime)
-      .help("CPU time of a put or delete")
-      .given()
-      .lumps(Lumping::kTime);
+  declare_work(keys);
   declare_misses(keys);
   keys.money("transfer_price", &CacheOptions::transfer_price)
       .role(KeyRole::kTransferPrice)
