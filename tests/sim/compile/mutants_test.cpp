@@ -150,6 +150,9 @@ std::string reason_for_type(const Mutant& mutant, bool extends) {
                                        mutant.path.find(".empirical") != std::string::npos)) {
     return "a list of numbers";
   }
+  if (mutant.change == "is true" && mutant.path.ends_with("retry.jitter")) {
+    return "the short form of jitter: full";
+  }
   const bool is_switch =
       std::find(kSwitches.begin(), kSwitches.end(), mutant.key) != kSwitches.end();
   return mutant.change == "is true" && is_switch ? "a switch that is on" : "";
