@@ -141,9 +141,16 @@ def interval_mistakes(file, system, counts):
     return mistakes_at_any_size(file, True, counts)
 
 
+def busiest_cores(result):
+    """By their busy time, because the utilisation of replicas on demand is the mean of all of them."""
+    return max(one["busy_time_ns"] / 1e9 / one["capacity"] / MEASURED_SECONDS
+               for component in result["components"] for instance in component["instances"]
+               for one in instance["resources"] if one["name"] == "cores")
+
+
 def mistakes_at_any_size(file, draws_once, counts):
     mistakes = []
-    least = LARGER_BY ** 2 if answer("run", file)["bottleneck"]["utilisation"] > SLOW_QUEUE else 1
+    least = LARGER_BY ** 2 if busiest_cores(answer("run", file)) > SLOW_QUEUE else 1
     counts["systems", "with a slow queue"] += least > 1
     for times in (least, least * LARGER_BY, least * LARGER_BY ** 2):
         size = (f"run.replications={LASTING_DRAW_REPLICATIONS * times}" if draws_once else
