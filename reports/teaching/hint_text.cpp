@@ -17,13 +17,18 @@ using planning::JudgedRound;
 using planning::RoundFlaw;
 
 /// The hints of a question on right answers are about steps. They do not fit a design that has
-/// these steps, but falls behind. Empty if no part of the design is full.
+/// these steps, but falls behind. Empty if no part of the design is full. A full partition needs
+/// another order of its messages, not more capacity, so the hints of the question fit it better.
 std::vector<std::string> hints_on_full_part(const JudgedRound& round) {
   const std::string full = round.flaw == RoundFlaw::kWrongAnswers && round.missing.empty() &&
                                    round.fault.target.empty() && !has_lost_data(*round.result)
                                ? overload_of(*round.result)
                                : "";
   if (full.empty()) {
+    return {};
+  }
+  if (const auto& limit = round.result->bottleneck;
+      limit && limit->resource == "partition" && !round.hints.empty()) {
     return {};
   }
   return {"The work is late, because a part is full. " + full,
