@@ -11,6 +11,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/scenario/product.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -87,6 +88,12 @@ Node without_removals(const Node& map) {
   return removed == 0 ? map : Node::map(std::move(entries), map.mark());
 }
 
+/// The default bandwidth of a component outside the system limits only what it sends. A written one
+/// also limits what it receives, so the explained scenario must not state it.
+bool acts_otherwise_if_written(const KeyInfo& key, const Node& map) {
+  return key.name == "bandwidth" && is_among(map.at("belongs_to").text(), "users provider test");
+}
+
 class Explainer {
  public:
   /// `names` may be null.
@@ -136,7 +143,9 @@ class Explainer {
           lines.pop_back();
         }
       } else if (!object) {
-        named(key.name, key.value, default_node(key), path, indent);
+        if (!acts_otherwise_if_written(key, given)) {
+          named(key.name, key.value, default_node(key), path, indent);
+        }
         defaults_in_force.push_back({child_path(path, key.name), *key.default_text});
       }
     }
