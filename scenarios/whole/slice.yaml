@@ -33,7 +33,7 @@ questions:
       their 20 s.
     runs:
       - set: [groups.web.components.scaler.takes=60s]
-        shows: {"p95(send, 62s..90s)": 28.2s}
+        shows: {"p95(send, 62s..90s)": 29.5s}
   - ask: What if DNS answers last a minute, and the name server checks every 10 s?
     answer: DNS no longer helps in an outage of 25 s. The users of the east wait until it returns.
     runs:
