@@ -134,7 +134,10 @@ class SettingTranslator {
       if (const std::optional<NodeEntry> entry = take_setting(rest, place + name)) {
         found.emplace(name, *entry);
         written_.emplace(setting->name, *entry);
-        component_.value = place + name == setting->key ? component_.value : rest;
+        const bool is_own_key = std::ranges::any_of(owner.settings, [&](const OwnSetting& row) {
+          return row.name == setting->name && row.key == place + name;
+        });
+        component_.value = is_own_key ? component_.value : rest;
       } else if (const auto inner = found.lower_bound(name + ".");
                  inner != found.end() && inner->first.starts_with(name + ".") &&
                  setting->example == "true") {

@@ -112,6 +112,10 @@ class OwnSettings(unittest.TestCase):
             self.assertEqual(result_of(output_of(scenario, "explain"))["fingerprint"],
                              result_of(scenario)["fingerprint"], name)
 
+    def test_a_key_of_napkin_acts_although_a_setting_of_the_product_has_its_name(self):
+        scenario = scenario_with("rabbitmq", {"it": {"overflow": "drop_oldest"}})
+        self.assertIn("overflow: drop_oldest", values_of(scenario))
+
     def test_words_mean_what_they_do_in_the_product(self):
         for name, own, keys in (("haproxy", {"balance": "random(2)"}, {"balance": "ring_two_choices"}),
                                 ("haproxy", {"maxconn": 8, "timeout queue": 0}, {"maxconn": 8}),
