@@ -102,7 +102,7 @@ def build_clone(url, clone, prefix):
 def get_answers(napkin, home):
     napkin("init", "shop")
     assert re.match(r"\s*MET", napkin("run", "shop.yaml"))
-    assert "Handles" in napkin("plan", "shop.yaml", "--max", "load")
+    assert "The design carries" in napkin("plan", "shop.yaml", "--max", "load")
     assert "Your task" in napkin("learn", "queue", "--answer", "a")
     require_files(home, ["results/shop/report.html", "queue.yaml"])
 
