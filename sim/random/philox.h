@@ -25,6 +25,7 @@ inline constexpr int kRounds = 10;
   constexpr std::uint64_t kMultiplier1 = 0xCA5A826395121157;
   constexpr std::uint64_t kWeyl0 = 0x9E3779B97F4A7C15;  // the golden ratio
   constexpr std::uint64_t kWeyl1 = 0xBB67AE8584CAA73B;  // sqrt(3) - 1
+#pragma GCC unroll kRounds                              // g++ keeps the loop at -O2
   for (int round = 0; round < kRounds; ++round) {
     const Uint128 product0 = Uint128{kMultiplier0} * counter[0];
     const Uint128 product1 = Uint128{kMultiplier1} * counter[2];
