@@ -86,10 +86,14 @@ std::string doubt_clause(const Notices& notices) {
 
 std::string notice_sentence(const Notice& notice) {
   const Consequence consequence = notice.consequence();
-  const bool is_fact = notice.code == NoticeCode::kWrongAnswers;
-  return (consequence == Consequence::kInvalid             ? "Not tested: "
-          : consequence == Consequence::kDoubt && !is_fact ? "Doubt: "
-                                                           : "") +
+  // A run has shown these: wrong answers, and a miss after the written end.
+  const bool is_fact = notice.code == NoticeCode::kWrongAnswers ||
+                       (notice.code == NoticeCode::kLaterOverload &&
+                        find_in(notice.values, "figure", &NoticeValue::name) != nullptr);
+  return (is_fact                                ? ""
+          : consequence == Consequence::kInvalid ? "Not tested: "
+          : consequence == Consequence::kDoubt   ? "Doubt: "
+                                                 : "") +
          one_line(notice.text) + ".";
 }
 

@@ -157,10 +157,12 @@ void announce_confirmations(Trials& trials, const CapacityReport& report) {
 void confirm(Trials& trials, CapacityReport& report, bool is_last) {
   const CapacityAnswer& answer = report.answer;
   const double start = *answer.capacity.lowest;
-  const Descent descent{
-      .start = start, .step = 0.03, .precision = 0.05, .tries = 9, .round = [&](double load) {
-        return answer.parameter.round(load);
-      }};
+  const Descent descent{.start = start,
+                        .step = 0.03,
+                        .precision = 0.05,
+                        .tries = 9,
+                        .more_tries = 4,
+                        .round = [&](double load) { return answer.parameter.round(load); }};
   SurvivalTest survival(trials, report.conditions.survive);
   const auto passes = [&](double load) {
     if (!is_last &&
@@ -275,7 +277,9 @@ Recovery find_recovery(Trials& trials,
 void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   const std::optional<double> most = report.load();
   const Confirmation* const run = report.confirmation();
-  report.limits = most && run != nullptr ? run->limits : report.answer.limits();
+  // A confirmation that has refuted the trials knows more than they do.
+  report.limits =
+      run != nullptr && (most || report.stop_reason.empty()) ? run->limits : report.answer.limits();
   if (!most) {
     return;
   }

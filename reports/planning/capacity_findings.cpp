@@ -376,6 +376,13 @@ Findings findings_of(const CapacityReport& report,
     answer.label("Basis", "the table is that of a run without a loss");
     answer.note(kBusiestDie);
   }
+  if (const planning::Shortfall* const first = first_break(report).second;
+      first != nullptr && first->unmet && first->unmet->invalid == NoticeCode::kLaterOverload &&
+      report.confirmation() != nullptr) {
+    answer.label("Basis",
+                 "the table is that of the first " +
+                     exact_duration(report.confirmation()->duration.count()));
+  }
   if (report.has_spikes) {
     answer.label("Basis", "the table leaves out short spikes of the load");
   }

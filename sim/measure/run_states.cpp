@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/fullness.h"
 
@@ -21,10 +22,16 @@ bool changes_state(const TimelineEvent& event) {
   return event.happened && !event.target.empty();
 }
 
-/// Names the servers that are down, or else the last event whose effect stays.
+/// Names the servers that are down, or else the last event whose effect stays, or else the last
+/// turn of a condition on `now`.
 std::string name_at(const RunResult& result, Moment now) {
   std::vector<std::string> lost;
-  std::string last;
+  Moment last_turn{0};
+  for (const Moment turn : result.turns) {
+    last_turn = turn <= now ? std::max(last_turn, turn) : last_turn;
+  }
+  std::string last =
+      last_turn == Moment{0} ? "" : "after " + reports::exact_duration(last_turn.count());
   for (const TimelineEvent& event : result.timeline) {
     if (!changes_state(event) || event.since > now || event.until.value_or(Moment::max()) <= now ||
         (event.verb.is_moment && !event.verb.is_planned && !event.until)) {
@@ -98,6 +105,11 @@ bool stands_out(const PooledUse& state, double mean, double measured_seconds) {
 
 std::vector<RunState> lasting_states(const RunResult& result) {
   std::set<Moment> edges;
+  for (const Moment turn : result.turns) {
+    if (turn < result.duration) {
+      edges.insert(turn);
+    }
+  }
   for (const TimelineEvent& event : result.timeline) {
     if (changes_state(event)) {
       edges.insert({event.since, event.until.value_or(event.since)});

@@ -10,8 +10,8 @@
 
 namespace napkin {
 
-/// The times between the events of the timeline that outlast the reaction of the system. Empty
-/// without such events.
+/// The times between the events of the timeline, and the turns of conditions on `now`, that outlast
+/// the reaction of the system. Empty without such events and turns.
 [[nodiscard]] std::vector<RunState> lasting_states(const RunResult& result);
 
 struct StateUse {

@@ -213,12 +213,12 @@ RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
   result.overloads = load_watch_.overloads(result.timeline);
   audit_components(components_, world_, instant_of(measured_from_), result.audit);
   if (complete && options_.replication == 0) {
-    result.slow_processes = slow_processes(result);
+    add_slow_processes(result);
   }
   return result;
 }
 
-std::vector<SlowProcess> Simulation::slow_processes(const RunResult& stretch) const {
+void Simulation::add_slow_processes(RunResult& stretch) const {
   SlowProcesses all(stretch.warm_up, stretch.duration);
   const SlowProcesses declared = declared_phases(components_,
                                                  instant_of(stretch.warm_up),
@@ -227,7 +227,8 @@ std::vector<SlowProcess> Simulation::slow_processes(const RunResult& stretch) co
   add_on_calendar(declared, world_.calendar().skipped(), all);
   controllers_->report_slow_processes(all);
   add_growing_levels(plan_, stretch, measurement_->courses(), all);
-  return all.all();
+  stretch.slow_processes = all.all();
+  stretch.turns = declared.turns();
 }
 
 std::optional<Time> Simulation::next_pause(const RunResult& stretch) const {

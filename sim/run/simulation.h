@@ -99,7 +99,7 @@ class Simulation {
   void measure_from(Time date);
   [[nodiscard]] RunResult measured(bool complete, const CheckAlarm& check_alarm);
   [[nodiscard]] std::optional<Time> next_pause(const RunResult& stretch) const;
-  [[nodiscard]] std::vector<SlowProcess> slow_processes(const RunResult& stretch) const;
+  void add_slow_processes(RunResult& stretch) const;
   void finish_checks(RunResult& result);
   void run_on(const std::vector<const Component*>& checking);
   [[nodiscard]] bool is_steady() const;

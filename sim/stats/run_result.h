@@ -375,6 +375,8 @@ struct RunResult {
   std::optional<double> really_failed_at{};
   /// The phases that are pending at the end of the first replication; in no result file.
   std::vector<SlowProcess> slow_processes{};
+  /// The times at which steps begin to act otherwise, because they test `now`; in no result file.
+  std::vector<std::chrono::nanoseconds> turns{};
   LaterRun later_run{};  // its events are not among `events`
   Skipping skipping{};
   std::optional<Bottleneck> bottleneck{};
@@ -384,7 +386,7 @@ struct RunResult {
   std::vector<Episode> episodes{};  // by time
   /// Episodes are known from this time on. Nothing if too few requests came before the last event.
   std::optional<std::chrono::nanoseconds> episodes_since{};
-  std::vector<RunState> states{};  // those that last, if there is a timeline; in no result file
+  std::vector<RunState> states{};  // those that last, if the system changes; in no result file
   std::vector<ComponentDecision> decisions{};  // of the first replication, by time
   std::int64_t decisions_left_out = 0;
   std::vector<ExpectationResult> expectations{};

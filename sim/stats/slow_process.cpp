@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/assert.h"
+#include "sim/base/ranges.h"
 
 namespace napkin {
 
@@ -43,6 +44,11 @@ void SlowProcesses::add(SlowProcess process) {
   const auto place =
       std::ranges::upper_bound(all_, process.next_phase, {}, &SlowProcess::next_phase);
   all_.insert(place, std::move(process));
+}
+
+void SlowProcesses::add_turn(Time moment) {
+  add_once(turns_, moment);
+  add({.type = PhaseType::kTimer, .next_phase = moment, .detail = "a condition on now"});
 }
 
 void SlowProcesses::add_own_algorithm(std::string subject) {

@@ -89,6 +89,12 @@ class SlowProcesses {
   /// Adds an algorithm of the user, which may act at any time.
   void add_own_algorithm(std::string subject = {});
 
+  /// Adds a time at which a condition on `now` turns.
+  void add_turn(Time moment);
+
+  /// All of these times, also those that the stretch has measured.
+  [[nodiscard]] const std::vector<Time>& turns() const { return turns_; }
+
   /// In the order of their phases.
   [[nodiscard]] const std::vector<SlowProcess>& all() const { return all_; }
 
@@ -98,6 +104,7 @@ class SlowProcesses {
   Duration day_;
   std::string owner_;
   std::vector<SlowProcess> all_;
+  std::vector<Time> turns_;
 };
 
 /// Converts seconds to a time that saturates, so that a tiny rate gives a phase that no run

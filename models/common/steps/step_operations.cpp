@@ -238,10 +238,7 @@ void StepRunners::report_slow_processes(SlowProcesses& processes) const {
     }
     longest = std::max(longest, runner->longest_open_wait());
     for (const Time moment : runner->program().moments) {
-      if (moment >= processes.now()) {
-        processes.add(
-            {.type = PhaseType::kTimer, .next_phase = moment, .detail = "a condition on now"});
-      }
+      processes.add_turn(moment);
     }
     if (runner->program().follows_clock) {
       processes.add_own_algorithm();

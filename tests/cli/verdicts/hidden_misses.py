@@ -63,6 +63,16 @@ class Formulas(Case):
         self.assertEqual(self.notices(0, WEB, steps), {"later_phase": "doubt"})
         self.assertEqual(self.notices(0, WEB, steps.replace("> 20min", "< 0.01s")), {})
 
+    def test_a_condition_that_turns_near_the_end_is_followed(self):  # 20/s x 80 ms need 1.6 cores
+        steps = "web.on.get=[{work: 2ms}, {branch: [{when: now > 28s, steps: [{work: 80ms}]}]}]"
+        self.assertEqual(self.later_phase(steps, "expect=[p50(get) < 200ms]")["phase"], "timer")
+
+    def test_a_plan_has_the_work_after_a_condition_has_turned(self):  # 2 ms + 10 ms fill a core at 83/s
+        steps = "web.on.get=[{work: 2ms}, {branch: [{when: now > 2min, steps: [{work: 10ms}]}]}]"
+        answer = self.napkin(0, "plan --max load", WEB, steps)
+        self.assertAlmostEqual(float(re.search(r"web after 120s \S+ (\S+)/s", answer)[1]), 83.3, delta=2)
+        self.assertTrue(65 < float(re.search(r"carries (\S+)/s", answer)[1]) < 83.3, answer)
+
     def test_work_that_grows_with_the_clock_is_followed(self):  # after 250 s, it fills the core
         self.assertEqual(self.later_phase("web.on.get=[{work: now / 5000}]")["phase"], "own_algorithm")
 
