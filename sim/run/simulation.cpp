@@ -229,6 +229,9 @@ void Simulation::add_slow_processes(RunResult& stretch) const {
   add_growing_levels(plan_, stretch, measurement_->courses(), all);
   stretch.slow_processes = all.all();
   stretch.turns = declared.turns();
+  stretch.steady = stretch.steady && std::ranges::none_of(stretch.turns, [&stretch](Time turn) {
+                     return turn > stretch.warm_up && turn < stretch.duration;
+                   });
 }
 
 std::optional<Time> Simulation::next_pause(const RunResult& stretch) const {
