@@ -2,7 +2,7 @@
 #   rattler-build build --recipe scripts/conda --channel conda-forge
 package:
   name: napkin
-  version: 0.6.0
+  version: 0.7.0
 
 source:
   path: ../..

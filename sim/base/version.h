@@ -3,6 +3,6 @@
 
 namespace napkin {
 
-inline constexpr const char* kNapkinVersion = "0.6.0";
+inline constexpr const char* kNapkinVersion = "0.7.0";
 
 }  // namespace napkin
