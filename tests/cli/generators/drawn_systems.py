@@ -40,6 +40,7 @@ PROBES = ("check", "readiness", "liveness")
 USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "batch", "check")
 NOT_CALLED = ("checker", "clients", "controller")
 REPAIRS_MAX = 10
+DEPTH_MAX = 5  # of sections, because steps can contain steps without end
 ARGUMENTS = {"reshard": {"shards": 3, "step": "300ms"}}
 
 
@@ -89,6 +90,8 @@ class Draw:
 
     def value(self, key: str, schema: dict, path: tuple[str, ...]) -> Node:
         """A value of a key, or None if there is none to draw."""
+        if len(path) >= DEPTH_MAX:
+            return None
         plain = self.declared.resolved(schema)
         if not path and key in GIVEN:
             return self.one(GIVEN[key])
