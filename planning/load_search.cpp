@@ -168,7 +168,7 @@ std::optional<double> Descent::find(const std::function<bool(double load)>& pass
   std::optional<double> failed;
   double load = start;
   double down = step;
-  for (int count = 0; count < tries + (passed ? more_tries : 0); ++count) {
+  for (int count = 0; count < tries; ++count) {
     (passes(load) ? passed : failed) = load;
     if (!failed || (passed && *failed <= *passed * (1 + precision))) {
       break;

@@ -91,7 +91,6 @@ struct Descent {
   double step = 0;
   double precision = 0;
   int tries = 0;
-  int more_tries = 0;  ///< once a load has passed, so that a long descent leaves no wide gap
   std::function<double(double)> round{};
 
   [[nodiscard]] std::optional<double> find(const std::function<bool(double load)>& passes) const;

@@ -157,12 +157,10 @@ void announce_confirmations(Trials& trials, const CapacityReport& report) {
 void confirm(Trials& trials, CapacityReport& report, bool is_last) {
   const CapacityAnswer& answer = report.answer;
   const double start = *answer.capacity.lowest;
-  const Descent descent{.start = start,
-                        .step = 0.03,
-                        .precision = 0.05,
-                        .tries = 9,
-                        .more_tries = 4,
-                        .round = [&](double load) { return answer.parameter.round(load); }};
+  const Descent descent{
+      .start = start, .step = 0.03, .precision = 0.05, .tries = 9, .round = [&](double load) {
+        return answer.parameter.round(load);
+      }};
   SurvivalTest survival(trials, report.conditions.survive);
   const auto passes = [&](double load) {
     if (!is_last &&
