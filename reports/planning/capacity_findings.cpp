@@ -100,13 +100,39 @@ std::string beside_wanted_text(const CapacityReport& report, double shown) {
                            own);
 }
 
+/// The lowest load that misses, and what it misses. Null if no load was too high.
+std::pair<double, const planning::Shortfall*> first_break(const CapacityReport& report) {
+  const auto* const missed = report.answer.first_missed();
+  const planning::Confirmation* whole = nullptr;
+  for (const planning::Confirmation& one : report.confirmations) {
+    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
+      whole = &one;
+    }
+  }
+  // The whole system may carry a load that the search has missed, or miss a lower one.
+  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
+                          (whole != nullptr && whole->load < missed->first);
+  if (!is_refuted) {
+    return {missed->first, &missed->second.shortfall};
+  }
+  return {whole == nullptr ? 0 : whole->load, whole == nullptr ? nullptr : &whole->shortfall};
+}
+
+/// True if the lowest load that misses does so only after its run. No figure of a run then tells
+/// what limits the system, but the reason of the miss does.
+bool breaks_later(const CapacityReport& report) {
+  const planning::Shortfall* const first = first_break(report).second;
+  return first != nullptr && first->unmet && first->unmet->invalid == NoticeCode::kLaterOverload;
+}
+
 void answer_capacity(const CapacityReport& report, const std::string& name, Findings& answer) {
   if (!report.load()) {
     answer.answer(report.verdict(), without_load_text(report));
     return;
   }
   const double shown = load_with_reserve(report).value();
-  const std::string limit = report.too_high() ? bottleneck_words(report) : "";
+  const std::string limit =
+      report.too_high() && !breaks_later(report) ? bottleneck_words(report) : "";
   answer.say(fmt::format("The design carries {}{}{}{}{}",
                          report.too_high() ? "" : "at least ",
                          (name == "load" ? "" : name + "=") + report.answer.text(shown),
@@ -218,24 +244,6 @@ void add_curve(const CapacityReport& report, Findings& answer) {
                                 ? std::vector<html::Chart::Limit>{{"handles", *report.load(), true}}
                                 : std::vector<html::Chart::Limit>()));
   answer.add(latency_table(points, found.parameter), Findings::Shown::kInDocuments);
-}
-
-/// The lowest load that misses, and what it misses. Null if no load was too high.
-std::pair<double, const planning::Shortfall*> first_break(const CapacityReport& report) {
-  const auto* const missed = report.answer.first_missed();
-  const planning::Confirmation* whole = nullptr;
-  for (const planning::Confirmation& one : report.confirmations) {
-    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
-      whole = &one;
-    }
-  }
-  // The whole system may carry a load that the search has missed, or miss a lower one.
-  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
-                          (whole != nullptr && whole->load < missed->first);
-  if (!is_refuted) {
-    return {missed->first, &missed->second.shortfall};
-  }
-  return {whole == nullptr ? 0 : whole->load, whole == nullptr ? nullptr : &whole->shortfall};
 }
 
 /// The settings for a load. `name` is that of its parameter.
@@ -376,9 +384,8 @@ Findings findings_of(const CapacityReport& report,
     answer.label("Basis", "the table is that of a run without a loss");
     answer.note(kBusiestDie);
   }
-  if (const planning::Shortfall* const first = first_break(report).second;
-      first != nullptr && first->unmet && first->unmet->invalid == NoticeCode::kLaterOverload &&
-      report.confirmation() != nullptr) {
+  if (breaks_later(report) && report.confirmation() != nullptr &&
+      !limits_table(report, false).empty()) {
     answer.label("Basis",
                  "the table is that of the first " +
                      exact_duration(report.confirmation()->duration.count()));

@@ -78,10 +78,6 @@ std::string bottleneck_words(const CapacityReport& report) {
   const auto* const missed = answer.first_missed();
   std::string bottleneck = limits.empty() ? "" : limits.front().name();
   if (missed != nullptr && missed->second.judged.has_run) {
-    if (const auto& unmet = missed->second.shortfall.unmet;
-        unmet && unmet->invalid == NoticeCode::kLaterOverload) {
-      return "";  // the run has not reached it, and the reason names it
-    }
     const std::optional<Bottleneck>& limit = missed->second.bottleneck;
     const std::optional<Overload>& overload = missed->second.shortfall.overload;
     const auto& run = missed->second.shortfall.run;

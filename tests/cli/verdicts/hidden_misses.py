@@ -88,6 +88,14 @@ class OtherStates(Case):
         self.napkin(3, "check", EXPIRING)
         self.assertIn("Some time after a cold start, the system misses", self.napkin(0, "plan --fix", EXPIRING))
 
+    def test_a_later_miss_does_not_blame_the_busiest_part(self):  # the jobs at db make the requests fail
+        job = ("components.cron={kind: clients, arrivals: {every: 100s}, calls: db.job, timeout: 1h}",
+               "components.db={kind: service, cores: 1, on: {get: [{work: 1ms}], job: [{work: 3s}]}}",
+               "web.on.get=[{work: 20ms}, {call: db.get}]")
+        answer = self.napkin(None, "plan --max load", WEB, *job)
+        self.assertIn("but not for long", answer)
+        self.assertNotIn("The bottleneck is web", answer)
+
     def test_a_slice_does_not_pass_for_an_overloaded_system(self):
         self.napkin(1, "check", BROADCASTS)
         self.assertIn("only the whole system is overloaded", self.napkin(3, "check --slice 1/4", BROADCASTS))
