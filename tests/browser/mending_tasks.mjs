@@ -208,7 +208,7 @@ task('on a phone, the first system loses its database late, and gets a replica d
 task('the workers of a drawn queue grow with their servers, and an opened box covers nothing', async user => {
   await user.begin('empty sheet');
   await travel(user, JOURNEYS[2].actions(user).slice(0, -2), () => {});
-  await user.see('#state', /Overloaded.*backlog \d/s);
+  await user.see('#state', /Overloaded.*backlog at the bottleneck \d/s);
   await user.see('[data-box=service_2].full', /100%.*workers/s);
   await user.see('[data-box=queue].calm', 'backlog of');
   await user.look('workers');
