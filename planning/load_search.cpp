@@ -150,8 +150,8 @@ std::optional<double> LoadSearch::load_below() const {
   const auto& [lowest, first] = *trials_.begin();
   const double expected = first.full_at > 0 ? 0.85 * first.full_at : 0;
   const bool is_useful =
-      expected > lowest / 4 && expected < 0.95 * lowest && options_.round(expected) < lowest;
-  return untried(is_useful ? expected : lowest / 2);
+      expected > 0 && expected < 0.95 * lowest && options_.round(expected) < lowest;
+  return untried(is_useful ? std::max(expected, lowest / 4) : lowest / 2);
 }
 
 std::optional<double> LoadSearch::untried(double load) const {

@@ -183,6 +183,7 @@ int compare(const CompareArguments& arguments) {
   reports::Findings answer = reports::findings_of(text, changes);
   if (after.result && text.gate.verdict == Verdict::kMet) {
     answer.qualify(reports::doubt_clause(after.result->notices));
+    answer.add_notices(after.result->notices.only(NoticeCode::kLaterPhase));
   }
   explain_incomparable(sides.incomparable, arguments);
   const int saved =

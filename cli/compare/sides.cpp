@@ -8,6 +8,7 @@
 #include "cli/warnings.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
+#include "sim/run/later/afterwards.h"
 #include "sim/scenario/bases.h"
 #include "sim/stats/analysis/clusters.h"
 
@@ -106,6 +107,7 @@ ComparedSide simulate_side(const std::string& file,
       run = std::move(longer);
     }
   }
+  doubt_later_steps(loaded.plan, run.result);
   const Notice* const later = run.result.notices.find(NoticeCode::kLaterOverload);
   return {.values = compared_result(run.result),
           .run = reports::html::compared_run(run.result),

@@ -16,6 +16,7 @@
 #include "reports/files/digest.h"
 #include "reports/notice_text.h"
 #include "sim/base/ranges.h"
+#include "sim/run/later/afterwards.h"
 #include "sim/scenario/bases.h"
 #include "sim/schema/data_file_watch.h"
 #include "sim/yaml/yaml_text.h"
@@ -211,6 +212,9 @@ int VersionJudge::compare_pair(Pair& pair, reports::GatedDesign& design) const {
   judge(sides);
   const RunResult& old = *sides.before.result;
   const RunResult& now = *sides.after.result;
+  if (pair.after_in_old_test) {
+    doubt_later_steps(pair.after.scenario.plan, pair.own.value());
+  }
   add_notices(pair.written_after(sides), design);
   design.events += sides.events;
   design.seed = now.seed;

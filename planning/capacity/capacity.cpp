@@ -43,11 +43,15 @@ double wanted_load(const LoadParameter& parameter,
   return *load;
 }
 
-/// The load of the first trial: just below the highest one that arithmetic allows.
+/// The load of the first trial: just below the highest one that arithmetic allows. Arithmetic may
+/// know hardly any of the work, so the search begins where it can still get below the wanted load.
 double first_load(const CapacityReport& report) {
   constexpr double kFirst = kBusyMost - 0.015;
+  constexpr double kTimesWantedMax = 100;
   const std::optional<FullLoad>& full = report.arithmetic;
-  return full ? report.answer.parameter.round(kFirst * full->load) : report.wanted;
+  return full ? report.answer.parameter.round(
+                    std::min(kFirst * full->load, kTimesWantedMax * report.wanted))
+              : report.wanted;
 }
 
 /// True if the arrivals, or the users who wait for replies, grow in proportion to the parameter.

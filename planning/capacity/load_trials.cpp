@@ -31,11 +31,15 @@ CapacityTrial trial_of(const RunResult& result,
                       result.bottleneck,
                       summary_of(result),
                       load_point(load, result)};
-  for (const PartLimit& limit : trial.limits) {
-    const double full_at = load / std::max(limit.busy, limit.forecast);
-    double& lowest = trial.judged.full_at;
-    lowest = lowest == 0 ? full_at : std::min(lowest, full_at);
+  // An overloaded part is 100% busy however far the load is too high. Its arrivals show how far.
+  double most = 0;
+  if (const std::optional<Bottleneck>& full = result.bottleneck; full && full->overload) {
+    most = full->overload->load * (1 - full->repeated_share);
   }
+  for (const PartLimit& limit : trial.limits) {
+    most = std::max({most, limit.busy, limit.forecast});
+  }
+  trial.judged.full_at = most > 0 ? load / most : 0;
   const double level = result.bottleneck ? result.bottleneck->level : 0;
   trial.judged.is_idle = standard != Standard::kLoadTest && result.overloads.empty() &&
                          level < kIdle &&

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
-#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "reports/planning/capacity_limits.h"
+#include "reports/planning/first_miss.h"
 #include "reports/planning/margin_findings.h"
 #include "reports/planning/plain_words.h"
 #include "reports/planning/plan_charts.h"
@@ -98,31 +98,6 @@ std::string beside_wanted_text(const CapacityReport& report, double shown) {
              : fmt::format(", {} times its {}.",
                            times < 10 ? factor_text(times) : with_prefix(two_digits(times)),
                            own);
-}
-
-/// The lowest load that misses, and what it misses. Null if no load was too high.
-std::pair<double, const planning::Shortfall*> first_break(const CapacityReport& report) {
-  const auto* const missed = report.answer.first_missed();
-  const planning::Confirmation* whole = nullptr;
-  for (const planning::Confirmation& one : report.confirmations) {
-    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
-      whole = &one;
-    }
-  }
-  // The whole system may carry a load that the search has missed, or miss a lower one.
-  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
-                          (whole != nullptr && whole->load < missed->first);
-  if (!is_refuted) {
-    return {missed->first, &missed->second.shortfall};
-  }
-  return {whole == nullptr ? 0 : whole->load, whole == nullptr ? nullptr : &whole->shortfall};
-}
-
-/// True if the lowest load that misses does so only after its run. No figure of a run then tells
-/// what limits the system, but the reason of the miss does.
-bool breaks_later(const CapacityReport& report) {
-  const planning::Shortfall* const first = first_break(report).second;
-  return first != nullptr && first->unmet && first->unmet->invalid == NoticeCode::kLaterOverload;
 }
 
 void answer_capacity(const CapacityReport& report, const std::string& name, Findings& answer) {
@@ -246,30 +221,6 @@ void add_curve(const CapacityReport& report, Findings& answer) {
   answer.add(latency_table(points, found.parameter), Findings::Shown::kInDocuments);
 }
 
-/// The settings for a load. `name` is that of its parameter.
-std::vector<std::string> settings_at(const CapacityReport& report,
-                                     const std::string& name,
-                                     double load) {
-  const LoadParameter& parameter = report.answer.parameter;
-  return name == "load" ? std::vector{"load=" + parameter.text(load)} : parameter.settings(load);
-}
-
-std::string first_break_text(const CapacityReport& report, const std::string& name) {
-  const auto [load, shortfall] = first_break(report);
-  if (shortfall == nullptr) {
-    return "";
-  }
-  const std::string harm = shortfall->broken && shortfall->failure.empty()
-                               ? miss_clause(*shortfall->broken)
-                               : harm_clause(*shortfall);
-  // The options that show a later miss do so only at this load.
-  std::string options;
-  for (const std::string& setting : settings_at(report, name, load)) {
-    options += harm.contains("To see it: ") ? " " + option_for(setting) : "";
-  }
-  return harm.empty() ? "" : fmt::format("At {}, {}{}.", report.answer.text(load), harm, options);
-}
-
 /// The command that tests the largest load. `name` is that of its parameter.
 std::string check_command(const CapacityReport& report, Invocation asked, const std::string& name) {
   const LoadParameter& parameter = report.answer.parameter;
@@ -298,43 +249,6 @@ std::optional<double> load_with_reserve(const CapacityReport& report) {
 std::optional<double> advised_load(const CapacityReport& report) {
   const std::optional<double> advised = report.advised_load();
   return advised < load_with_reserve(report) ? advised : std::nullopt;
-}
-
-std::string breaks_first_text(const CapacityReport& report) {
-  const auto [lowest, found] = first_break(report);
-  if (found == nullptr) {
-    return "";
-  }
-  const std::string load = report.answer.text(lowest);
-  const planning::Shortfall& shortfall = *found;
-  if (!shortfall.failure.empty()) {
-    return fmt::format("At {}, {}", load, trouble_text(shortfall));
-  }
-  if (const std::optional<ExpectationResult>& objective = shortfall.broken) {
-    if ((objective->measure.text.empty() || objective->invalid == NoticeCode::kLaterOverload) &&
-        !objective->reason.empty()) {
-      return fmt::format("{} is ruled out by {}: {}", load, objective->text, objective->reason);
-    }
-    const std::string value = objective->failed   ? "failed requests"
-                              : !objective->value ? "no value"
-                                                  : with_unit(*objective->value, objective->unit);
-    return fmt::format("{} breaks first: {} at {}", objective->text, value, load);
-  }
-  if (const std::optional<Overload>& overload = shortfall.overload) {
-    return fmt::format(
-        "{} breaks first: at {}, {} requests per second arrive there, of which it handles {}",
-        overload->component,
-        load,
-        with_prefix(overload->arrivals_per_second),
-        with_prefix(overload->capacity_per_second));
-  }
-  const std::string state = shortfall.calculated.empty() ? "" : shortfall.calculated.front().state;
-  return shortfall.full ? fmt::format("{} breaks first: it is {} busy at {}{}",
-                                      shortfall.full->name,
-                                      whole_percent(shortfall.full->busy),
-                                      load,
-                                      state.empty() ? "" : ", " + state)
-                        : "";
 }
 
 Findings findings_of(const CapacityReport& report,

@@ -15,9 +15,6 @@ namespace napkin::reports {
 /// Nothing if the reserve asks for even less.
 [[nodiscard]] std::optional<double> advised_load(const planning::CapacityReport& report);
 
-/// "p99(view) < 40ms breaks first: 52ms at 1.3k/s". Empty if no load was too high.
-[[nodiscard]] std::string breaks_first_text(const planning::CapacityReport& report);
-
 /// `name` is that of the parameter, as the user has typed it.
 [[nodiscard]] Findings findings_of(const planning::CapacityReport& report,
                                    const Invocation& asked,

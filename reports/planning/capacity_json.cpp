@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "reports/planning/capacity_findings.h"
+#include "reports/planning/first_miss.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"

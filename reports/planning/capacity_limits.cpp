@@ -58,41 +58,19 @@ Table limits_table(const CapacityReport& report, bool has_formulas) {
     const auto text = [&](double value) {
       return printable(answer.parameter.text(answer.parameter.round(value)));
     };
+    // A part that is always busy may have far more work than it can do.
+    const bool is_saturated = !chosen && limit.busy >= kAlwaysBusy && limit.forecast < limit.busy;
+    const std::string bound = is_saturated ? "at most " : limit.is_shielded ? "above " : "";
     std::vector<Table::Cell> cells{
         {printable(resource_words(limit.name()) + (limit.state.empty() ? "" : " " + limit.state))},
         {whole_percent(limit.busy)},
-        {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
+        {bound + text(limit.full_at)},
         {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},
         {limit.arithmetic ? arithmetic_text(*limit.arithmetic) : ""}};
     cells.resize(columns.size());
     table.add_row(std::move(cells));
   }
   return table;
-}
-
-/// A component can be overloaded although its servers are not busy: a queue whose consumers take
-/// one message after the other.
-std::string bottleneck_words(const CapacityReport& report) {
-  const CapacityAnswer& answer = report.answer;
-  const std::vector<PartLimit>& limits = report.limits;
-  const auto* const missed = answer.first_missed();
-  std::string bottleneck = limits.empty() ? "" : limits.front().name();
-  if (missed != nullptr && missed->second.judged.has_run) {
-    const std::optional<Bottleneck>& limit = missed->second.bottleneck;
-    const std::optional<Overload>& overload = missed->second.shortfall.overload;
-    const auto& run = missed->second.shortfall.run;
-    const bool is_by_rule =
-        run && !run->causes.empty() && run->causes.front().rule && !run->causes.front().limit;
-    if (!overload && (is_by_rule || !limit || limit->level < kBusyMost / 4)) {
-      return "";  // the miss is not due to a resource
-    }
-    if (overload && (!limit || limit->level < kBusyMost / 2)) {
-      bottleneck = overload->component;
-    } else if (limit) {
-      bottleneck = PartLimit{limit->component, limit->resource}.name();
-    }
-  }
-  return resource_words(bottleneck);
 }
 
 void add_empty_caches(const CapacityReport& report,

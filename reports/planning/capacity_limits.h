@@ -11,9 +11,6 @@ namespace napkin::reports {
 /// The bottleneck and the parts that limit the system after it.
 [[nodiscard]] Table limits_table(const planning::CapacityReport& report, bool has_formulas);
 
-/// "web", "the disk of db". Empty if no resource explains the miss.
-[[nodiscard]] std::string bottleneck_words(const planning::CapacityReport& report);
-
 /// The load that the system carries while one of its caches is empty.
 void add_empty_caches(const planning::CapacityReport& report,
                       std::optional<double> advised,

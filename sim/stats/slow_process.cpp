@@ -7,6 +7,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/ranges.h"
+#include "sim/stats/clock_turns.h"
 
 namespace napkin {
 
@@ -31,7 +32,8 @@ void SlowProcesses::add(SlowProcess process) {
   }
   const auto same = std::ranges::find_if(all_, [&process](const SlowProcess& one) {
     return one.type == process.type && one.subject == process.subject &&
-           one.detail == process.detail && one.objective == process.objective;
+           one.detail == process.detail && one.objective == process.objective &&
+           (!is_turn(one) || one.next_phase == process.next_phase);
   });
   if (same != all_.end()) {
     process.next_phase = std::min(process.next_phase, same->next_phase);
@@ -48,7 +50,7 @@ void SlowProcesses::add(SlowProcess process) {
 
 void SlowProcesses::add_turn(Time moment) {
   add_once(turns_, moment);
-  add({.type = PhaseType::kTimer, .next_phase = moment, .detail = "a condition on now"});
+  add({.type = PhaseType::kTimer, .next_phase = moment, .detail = std::string(kTurnDetail)});
 }
 
 void SlowProcesses::add_own_algorithm(std::string subject) {

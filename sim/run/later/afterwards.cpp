@@ -13,6 +13,7 @@
 #include "sim/run/later/pending_phases.h"
 #include "sim/run/later/phase_notices.h"
 #include "sim/run/later/run_on.h"
+#include "sim/stats/clock_turns.h"
 
 namespace napkin {
 
@@ -68,10 +69,12 @@ void judge_unreached(const ScenarioPlan& plan,
                      const std::vector<std::size_t>& tested,
                      std::vector<SlowProcess> unreached,
                      RunResult& result) {
-  // That a store is overloaded says more than that it has had no writes yet.
-  std::ranges::sort(unreached, {}, [](const SlowProcess& one) {
-    return std::tuple(
-        one.type == PhaseType::kWriteBack, one.next_phase, one.type, one.subject, one.detail);
+  // That a store is overloaded says more than that it has had no writes yet. A turn that the
+  // run lacks says more than one that it has near its end.
+  std::ranges::sort(unreached, {}, [&result](const SlowProcess& one) {
+    const bool says_little =
+        one.type == PhaseType::kWriteBack || (is_turn(one) && one.next_phase < result.duration);
+    return std::tuple(says_little, one.next_phase, one.type, one.subject, one.detail);
   });
   std::optional<Notice> doubt;
   for (const SlowProcess& process : unreached) {
@@ -158,6 +161,17 @@ void judge_afterwards(const ScenarioPlan& plan,
       result.notices.find(NoticeCode::kLaterPhase) != nullptr ||
       result.notices.find(NoticeCode::kFadingCache) != nullptr) {
     forget_headroom(result);
+  }
+}
+
+void doubt_later_steps(const ScenarioPlan& plan, RunResult& result) {
+  std::vector<SlowProcess> later = result.slow_processes;
+  std::erase_if(later, [](const SlowProcess& one) {
+    return one.is_likely_harmless || !(is_turn(one) || one.type == PhaseType::kRareRequest);
+  });
+  if (!later.empty() && result.notices.find(NoticeCode::kLaterPhase) == nullptr &&
+      result.notices.find(NoticeCode::kLaterOverload) == nullptr) {
+    result.notices.add(notice_of_unreached(plan, result, later.back(), false));
   }
 }
 

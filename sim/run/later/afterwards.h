@@ -35,4 +35,8 @@ void judge_afterwards(const ScenarioPlan& plan,
                       const AfterwardsOptions& options,
                       RunResult& result);
 
+/// For a result whose figures are compared, after `judge_afterwards`. They lack the steps that run
+/// only later, so these are a doubt even if the objectives hold with them.
+void doubt_later_steps(const ScenarioPlan& plan, RunResult& result);
+
 }  // namespace napkin

@@ -11,6 +11,7 @@
 #include "sim/measure/verdicts.h"
 #include "sim/run/later/later_servers.h"
 #include "sim/run/later/phase_text.h"
+#include "sim/stats/clock_turns.h"
 
 namespace napkin {
 
@@ -114,7 +115,10 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
                            const RunResult& written,
                            const SlowProcess& process,
                            bool is_harmful) {
-  const Time enough = std::max(process.next_phase, written.duration) / 2 * 3 + written.duration;
+  // A run stands for the state after a turn only if that lies in its first fifth.
+  const Time enough =
+      std::max(std::max(process.next_phase, written.duration) / 2 * 3 + written.duration,
+               is_turn(process) ? 5 * std::min(process.next_phase, kNever / 5) : Time{0});
   const Duration unit = enough > kLongRun ? Duration{1h} : enough > 5min ? 1min : 1s;
   std::vector<NoticeValue> values = values_of_phase(process);
   values.emplace_back("written", option_text(written.duration));
@@ -132,7 +136,8 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
                  {.should_skip = enough > kLongRun && !plan.keys.run.skip_quiet &&
                                  process.type != PhaseType::kScriptThreshold,
                   .is_still_changing = is_still_changing(written, process.subject),
-                  .has_reason = has_reason});
+                  .has_reason = has_reason,
+                  .has_begun = process.next_phase < written.duration});
   return notice_of(is_harmful ? code_of_harm(process.type) : code_of_doubt(process.type),
                    process.subject,
                    worded(pattern, std::move(values)),

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/measure/verdicts.h"
+#include "sim/stats/clock_turns.h"
 
 namespace napkin {
 
@@ -53,7 +54,10 @@ std::string_view clause_of(const SlowProcess& process) {
   return kPhaseWords[static_cast<std::size_t>(process.type)].clause;
 }
 
-std::string_view unreached_clause(const SlowProcess& process) {
+std::string_view unreached_clause(const SlowProcess& process, const UnreachedFacts& facts) {
+  if (is_turn(process) && facts.has_begun) {
+    return "{detail} acts only after {time}, so the figures mix two states";
+  }
   if (process.type == PhaseType::kCacheFades && process.is_open_ended) {
     return "{subject} is still losing the objects of its start";
   }
@@ -101,7 +105,7 @@ std::string pattern_of(const LaterMissFacts& miss) {
 
 std::string pattern_of(const SlowProcess& process, const UnreachedFacts& facts) {
   return fmt::format("the run ends at {{written}}, but {}{}",
-                     unreached_clause(process),
+                     unreached_clause(process, facts),
                      unreached_hint(process, facts));
 }
 

@@ -23,6 +23,7 @@ struct UnreachedFacts {
   bool should_skip = false;        ///< a run that includes it needs to skip time
   bool is_still_changing = false;  ///< a planned change of its subject goes on
   bool has_reason = false;         ///< it is known why a change has not ended
+  bool has_begun = false;          ///< the phase lies within the run
 };
 
 [[nodiscard]] std::string pattern_of(const LaterMissFacts& miss);

@@ -23,7 +23,7 @@ constexpr std::int64_t kOpenEndedTimes = 32;
 constexpr std::int64_t kAlgorithmTimes = 12;
 /// A later run is cheap until it has used this fraction of the effort.
 constexpr std::uint64_t kCheapPartOfEffort = 16;
-/// A stretch whose figures are close to their limits is doubled so often.
+/// A stretch that leaves an objective open is doubled so often.
 constexpr int kDoublingsMax = 4;
 
 /// Rounds a time up to one that reads well in a command.
@@ -95,6 +95,7 @@ class PhaseFollower {
     course_.audit = last.audit;
     course_.run.events = last.events + last.skipping.pilot_events;
     course_.misses = judge_.misses();
+    course_.unreached = joined(std::move(course_.unreached), judge_.undecided());
     return std::move(course_);
   }
 

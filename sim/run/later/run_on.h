@@ -21,7 +21,7 @@ namespace napkin {
 struct LaterCourse {
   LaterRun run{};
   std::vector<LaterMiss> misses{};
-  std::vector<SlowProcess> unreached{};  ///< The phases whose end state no stretch has measured.
+  std::vector<SlowProcess> unreached{};  ///< The phases whose end state no stretch has decided.
   std::vector<AuditLine> audit{};        ///< That of the last stretch.
 };
 

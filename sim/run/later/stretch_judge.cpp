@@ -8,6 +8,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/run/intentions.h"
+#include "sim/stats/clock_turns.h"
 
 namespace napkin {
 
@@ -60,6 +61,7 @@ bool StretchJudge::judge(const RunResult& stretch, Cycle cycle) {
     return !is_described(plan_, stretch, one) &&
            find_in(written_.overloads, one.component, &Overload::component) == nullptr;
   });
+  constexpr double kClose = 0.7;
   bool is_open = false;
   std::erase_if(watched_, [&](Watched& watched) {
     if (std::optional<LaterMiss> miss = miss_in(stretch, cycle, watched)) {
@@ -71,7 +73,10 @@ bool StretchJudge::judge(const RunResult& stretch, Cycle cycle) {
       watched.suspect = miss_of(stretch, watched, watched.whole);
       watched.suspect->overload = *overload;
     }
-    is_open = is_open || watched.suspect || is_close(stretch, watched);
+    const double used = undecided_use(stretch, watched);
+    watched.undecided =
+        is_worse(used, watched) ? miss_of(stretch, watched, watched.whole).cause : std::nullopt;
+    is_open = is_open || watched.suspect || watched.undecided || used > kClose;
     return false;
   });
   return is_open;
@@ -87,13 +92,31 @@ std::vector<LaterMiss> StretchJudge::misses() const {
   return all;
 }
 
-bool StretchJudge::is_close(const RunResult& stretch, const Watched& watched) {
-  constexpr double kClose = 0.7;
+std::vector<SlowProcess> StretchJudge::undecided() const {
+  std::vector<SlowProcess> causes;
+  for (const Watched& watched : watched_) {
+    if (watched.undecided) {
+      causes.push_back(*watched.undecided);
+      causes.back().harm_least = 0;  // the stretch has shown no certain harm
+    }
+  }
+  return causes;
+}
+
+/// The share of its limit that an objective uses in the stretch; 0 if the stretch decides it.
+double StretchJudge::undecided_use(const RunResult& stretch, const Watched& watched) {
   if (!watched.stretch) {
-    return false;
+    return 0;
   }
   const ExpectationResult& own = stretch.expectations.at(*watched.stretch);
-  return own.verdict == Verdict::kInconclusive && used_of_limit(own).value_or(0) > kClose;
+  return own.verdict == Verdict::kInconclusive ? used_of_limit(own).value_or(0) : 0;
+}
+
+/// The written verdict also stands for a stretch that looks like the written run. A worse one needs
+/// its own verdict, because a short stretch can show far less than the true value.
+bool StretchJudge::is_worse(double used, const Watched& watched) const {
+  constexpr double kTimes = 1.5;
+  return used > kTimes * used_of_limit(written_.expectations.at(watched.index)).value_or(0);
 }
 
 /// A single missed stretch may hold a harm that passes, such as a cut-over. It is only a suspect,
@@ -107,9 +130,15 @@ std::optional<LaterMiss> StretchJudge::miss_in(const RunResult& stretch,
                                            : std::nullopt;
   }
   const bool was_missed = watched.suspect && watched.suspect->then.verdict == Verdict::kMissed;
+  const std::optional<SlowProcess> first_cause = was_missed ? watched.suspect->cause : std::nullopt;
   watched.suspect.reset();
+  const auto miss_in_copy = [&](std::size_t copy) {
+    LaterMiss miss = miss_of(stretch, watched, copy);
+    miss.cause = first_cause ? first_cause : miss.cause;  // not what has acted since the first miss
+    return miss;
+  };
   if (whole.verdict == Verdict::kMissed) {
-    return miss_of(stretch, watched, watched.whole);
+    return miss_in_copy(watched.whole);
   }
   if (!watched.stretch || cycle.is_cut ||
       !is_beyond_limit(stretch.expectations.at(*watched.stretch))) {
@@ -118,7 +147,7 @@ std::optional<LaterMiss> StretchJudge::miss_in(const RunResult& stretch,
     }
     return std::nullopt;
   }
-  LaterMiss miss = miss_of(stretch, watched, *watched.stretch);
+  LaterMiss miss = miss_in_copy(*watched.stretch);
   miss.since = stretch.warm_up;
   if (was_missed && miss.then.verdict == Verdict::kMissed) {
     return miss;
@@ -168,7 +197,8 @@ LaterMiss StretchJudge::miss_of(const RunResult& stretch,
 /// Keeps the first known phase of each process for `miss_of`.
 void StretchJudge::note_followed(const SlowProcess& process, Time counts_until) {
   const auto same = std::ranges::find_if(followed_, [&process](const SlowProcess& one) {
-    return one.type == process.type && one.subject == process.subject;
+    return one.type == process.type && one.subject == process.subject &&
+           (!is_turn(process) || one == process);
   });
   if (same == followed_.end()) {
     followed_.push_back(process);

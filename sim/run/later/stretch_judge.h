@@ -63,6 +63,10 @@ class StretchJudge {
   /// The certain misses, and those of the last stretch, which nothing has refuted.
   [[nodiscard]] std::vector<LaterMiss> misses() const;
 
+  /// The processes after which an objective is clearly worse, if the last stretch was too short to
+  /// decide it.
+  [[nodiscard]] std::vector<SlowProcess> undecided() const;
+
  private:
   /// An objective in the later run. Its copies are indices into `copies_`.
   struct Watched {
@@ -72,10 +76,12 @@ class StretchJudge {
     std::optional<std::size_t> stretch{};  // covers the last one
     double at_written_end = 0;             // the value of `whole`
     std::optional<LaterMiss> suspect{};    // the miss of the last stretch
+    std::optional<SlowProcess> undecided{};
   };
 
   void watch(std::size_t index);
-  [[nodiscard]] static bool is_close(const RunResult& stretch, const Watched& watched);
+  [[nodiscard]] static double undecided_use(const RunResult& stretch, const Watched& watched);
+  [[nodiscard]] bool is_worse(double used, const Watched& watched) const;
   [[nodiscard]] std::optional<LaterMiss> miss_in(const RunResult& stretch,
                                                  Cycle cycle,
                                                  Watched& watched) const;

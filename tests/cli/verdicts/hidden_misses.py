@@ -42,6 +42,23 @@ components:
 run: {duration: 40s, warm_up: 2s}
 expect: [p99(view) < 80ms]
 """
+# Arithmetic knows none of the work of web and db. After 4 min, db is full at 67/s, and p99 is about 345 ms at 60/s.
+TWO_TURNS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 60/s}, key: {zipf: {n: 100, s: 1}}, calls: web.view}
+  web:
+    kind: service
+    cores: 1
+    on:
+      view:
+        - branch: [{when: now > 50s, steps: [{work: 10ms}]}, {steps: [{work: 5ms}]}]
+        - {call: cache.get, not_found: [{call: db.read, as: row}, {call: cache.put, value: row}]}
+        - branch: [{when: now > 4min, steps: [{call: db.write}]}, {steps: [{wait: 1us}]}]
+  cache: {kind: cache, capacity: 2k, warm: settled}
+  db: {kind: sql, cores: 1, read: 2ms, write: 15ms}
+run: {duration: 60s}
+expect: [p99(view) < 300ms]
+"""
 
 
 class Formulas(Case):
@@ -72,6 +89,35 @@ class Formulas(Case):
         answer = self.napkin(0, "plan --max load", WEB, steps)
         self.assertAlmostEqual(float(re.search(r"web after 120s \S+ (\S+)/s", answer)[1]), 83.3, delta=2)
         self.assertTrue(65 < float(re.search(r"carries (\S+)/s", answer)[1]) < 83.3, answer)
+
+    def test_a_busy_later_state_is_followed_until_it_is_decided(self):  # its first minute shows a p99 of 199 ms
+        self.assertIn("a condition on now acts after 4min, and then", self.napkin(3, "check", TWO_TURNS))
+        self.assertIn("MET The objective holds. ", self.napkin(0, "check --load 40/s", TWO_TURNS))
+
+    def test_a_later_state_that_stays_undecided_is_a_doubt(self):
+        self.assertIn("a condition on now acts after 4min", self.napkin(0, "check --effort 200k", TWO_TURNS))
+
+    def test_a_doubt_names_the_turn_that_the_run_lacks(self):
+        self.assertIn("acts after 4min. To include it: --duration 21min", self.napkin(0, "run", TWO_TURNS))
+        self.assertNotIn("The run ends", self.napkin(0, "run --duration 21min --load 40/s", TWO_TURNS))
+
+    def test_a_miss_names_the_turn_that_causes_it(self):
+        steps = ("web.on.get=[{branch: [{when: now > 10min, steps: [{fail: unavailable}]}]},"
+                 " {branch: [{when: now > 1min, steps: [{wait: 1ms}]}]},"
+                 " {branch: [{when: now > 20min, steps: [{wait: 1ms}]}]}]")
+        self.assertEqual(self.later_phase(steps)["time_ns"], 600e9)
+
+    def test_a_plan_finds_the_load_if_arithmetic_knows_none_of_the_work(self):  # 10 ms fill a core at 100/s
+        steps = "web.on.get=[{call: cache.get}, {branch: [{when: now > 0s, steps: [{work: 10ms}]}]}]"
+        answer = self.napkin(0, "plan --max load", WEB, steps, "components.cache={kind: cache, capacity: 1k}")
+        self.assertTrue(80 < float(re.search(r"carries (\S+)/s", answer)[1]) < 100, answer)
+
+    def test_a_plan_takes_its_bottleneck_from_the_run_that_has_the_turn(self):  # web limits the short trials
+        self.assertIn("The bottleneck is db.", self.napkin(None, "plan --max load", TWO_TURNS, "db.write=25ms"))
+
+    def test_a_comparison_says_that_it_lacks_the_later_steps(self):
+        steps = "web.on.get=[{work: 1ms}, {branch: [{when: now > 2min, steps: [{wait: 9ms}]}]}]"
+        self.assertIn("a condition on now acts after 2min", self.napkin(0, "compare", WEB, steps))
 
     def test_work_that_grows_with_the_clock_is_followed(self):  # after 250 s, it fills the core
         self.assertEqual(self.later_phase("web.on.get=[{work: now / 5000}]")["phase"], "own_algorithm")

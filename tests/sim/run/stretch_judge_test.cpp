@@ -86,6 +86,21 @@ TEST_F(LaterShare, BlamesTheSuspiciousProcessAndNotTheLastOne) {
   EXPECT_EQ(judge_.misses().at(0).cause.value().subject, "disk");
 }
 
+TEST_F(LaterShare, AnUndecidedStretchNeedsItsOwnVerdictOnlyIfItIsWorse) {
+  const auto undecided = [](Time until, double value) {
+    RunResult result = stretch(until, {10, value});
+    result.expectations.back().verdict = Verdict::kInconclusive;
+    return result;
+  };
+  judge_.note_followed({.subject = "web", .next_phase = 40s}, 0s);
+  EXPECT_FALSE(judge_.judge(undecided(60s, 12), {}));
+  EXPECT_THAT(judge_.undecided(), IsEmpty());
+  EXPECT_TRUE(judge_.judge(undecided(90s, 50), {}));
+  EXPECT_EQ(judge_.undecided().at(0).subject, "web");
+  EXPECT_FALSE(judge_.judge(stretch(120s, {10, 50}), {}));
+  EXPECT_THAT(judge_.undecided(), IsEmpty());
+}
+
 TEST(LaterCount, IncludesTheRestOfAChangeButNoOtherLaterTime) {
   const ScenarioPlan plan = plan_with("failed(get) < 100");
   const RunResult written = stretch(30s, {60});
