@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
@@ -275,6 +276,21 @@ Recovery find_recovery(Trials& trials,
   return recovery;
 }
 
+/// A job is a rare and regular source of requests beside other ones.
+std::vector<std::string> scaled_jobs(const ScenarioPlan& written, const ScenarioPlan& scaled) {
+  constexpr double kPerSecondMax = 0.1;
+  const Traffic before(written);
+  const Traffic after(scaled);
+  std::vector<std::string> names;
+  for (const auto& [old, now] : std::views::zip(before.sources(), after.sources())) {
+    if (before.sources().size() > 1 && old.profile->is_regular && old.per_second <= kPerSecondMax &&
+        std::abs(now.per_second - old.per_second) > 0.01 * old.per_second) {
+      add_once(names, written.common_name(*old.part));
+    }
+  }
+  return names;
+}
+
 /// Adds the parts, the steady state and the empty caches at the load of the answer.
 void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   const std::optional<double> most = report.load();
@@ -291,6 +307,7 @@ void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   const LoadParameter& load = report.answer.parameter;
   const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
   report.settled = settled_settings(plan);
+  report.scaled_jobs = scaled_jobs(trials.whole_plan(), plan);
   if (load.unit() == unit_of(QuantityKind::kRatio) && has_curve_of_load(plan)) {
     const Traffic peak = Traffic::at_peak(plan);
     for (const Traffic::Source& source : peak.sources()) {

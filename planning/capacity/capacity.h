@@ -96,6 +96,8 @@ struct CapacityReport {
   std::vector<EmptyCacheLimit> empty_caches{};
   std::vector<PartLimit> limits{};  ///< the components at `load()`, or as near as a run came
   double peak_rate = 0;  ///< requests per second at `load()`, if that is a share of a curve; else 0
+  /// The users who send a periodic job, if `load()` changes its period.
+  std::vector<std::string> scaled_jobs{};
   std::optional<FullLoad> arithmetic{};
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped
   /// The arrivals grow with the parameter. Only then does the use of a part show where it is full.

@@ -288,6 +288,12 @@ Findings findings_of(const CapacityReport& report,
   answer.caveat(report.has_own_objectives
                     ? ""
                     : "The scenario has no objectives: less than 1% of the requests may fail.");
+  if (!report.scaled_jobs.empty()) {
+    answer.caveat(fmt::format(
+        "The load also changes how often {} calls. To keep that period, write only the other "
+        "users' rate with a parameter, and give its name to --max.",
+        fmt::join(report.scaled_jobs, " or ")));
+  }
   add_empty_caches(report, advised_load(report), answer);
   if (report.conditions.reserve > 0 && report.load()) {
     answer.label(

@@ -215,7 +215,8 @@ void add_experiments(const planning::WhyReport& report, const Group& group, Find
       {}));
 }
 
-std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
+std::vector<std::string> cliffs_of(const planning::WhyReport& report) {
+  const planning::Weaknesses& found = report.weaknesses;
   std::vector<std::string> lines = collected(found.cliffs, [](const planning::Cliff& cliff) {
     return fmt::format("With {:.0f}% {} ({}), {} is missed: {}.",
                        100 * std::abs(cliff.factor - 1),
@@ -228,8 +229,14 @@ std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
     lines.push_back(
         fmt::format("For {} of the changes by a quarter, the runs disagree.", found.close_calls));
   } else if (lines.empty() && found.stop_reason.empty()) {
-    lines.push_back(fmt::format("The verdict stays if any one of {} inputs changes by a quarter.",
-                                found.tried));
+    // The runs that try the inputs do not run on.
+    const bool is_settled =
+        std::ranges::all_of(report.result.slow_processes, &SlowProcess::is_likely_harmless);
+    lines.push_back(
+        fmt::format("{} verdict stays if any one of {} inputs changes by a quarter.{}",
+                    is_settled ? "The" : "Within the written run, the",
+                    found.tried,
+                    is_settled ? "" : " napkin plan --margins also tests the time after it."));
   }
   if (found.untried > 0) {
     lines.push_back(fmt::format("{} further inputs were not tried.", found.untried));
@@ -306,7 +313,7 @@ Findings findings_of(const planning::WhyReport& report, const Invocation& asked,
     }
   }
   if (report.weaknesses.tried > 0 && !has_miss) {
-    for (const std::string& line : cliffs_of(report.weaknesses)) {
+    for (const std::string& line : cliffs_of(report)) {
       answer.say(line);
     }
   }

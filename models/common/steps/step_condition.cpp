@@ -124,18 +124,14 @@ std::optional<StepCondition::Clause> StepCondition::read_result(std::string_view
   return clause;
 }
 
-std::vector<Time> StepCondition::moments() const {
-  std::vector<Time> moments;
+std::vector<std::pair<const StepNumber*, const StepNumber*>> StepCondition::comparisons() const {
+  std::vector<std::pair<const StepNumber*, const StepNumber*>> sides;
   for (const Clause& clause : clauses_) {
-    const std::optional<double> time =
-        clause.left.is_lone(StepSlot::Place::kNow)    ? clause.right.constant()
-        : clause.right.is_lone(StepSlot::Place::kNow) ? clause.left.constant()
-                                                      : std::nullopt;
-    if (time > 0.0) {
-      moments.push_back(Law::to_duration(*time));
+    if (!clause.reply) {
+      sides.emplace_back(&clause.left, &clause.right);
     }
   }
-  return moments;
+  return sides;
 }
 
 bool StepCondition::holds(const StepFrame& frame, Time now, RandomStream& random) const {

@@ -88,16 +88,6 @@ double StepNumber::number(const StepFrame& frame, Time now, RandomStream& random
   return formula_->compute(values).value_or(0);
 }
 
-bool StepNumber::follows_clock() const {
-  return !slots_.empty() && std::ranges::all_of(slots_, [](const StepSlot& slot) {
-    return slot.place == StepSlot::Place::kNow;
-  });
-}
-
-std::optional<double> StepNumber::constant() const {
-  return formula_ && slots_.empty() ? formula_->compute({}) : std::nullopt;
-}
-
 std::uint64_t StepNumber::whole(const StepFrame& frame, Time now, RandomStream& random) const {
   return lone_ ? whole_at(slots_.front(), frame, now) : to_whole(number(frame, now, random));
 }

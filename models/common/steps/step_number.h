@@ -4,6 +4,7 @@
 #include <functional>  // function
 #include <optional>    // optional
 #include <string>      // string
+#include <utility>     // pair
 #include <vector>      // vector
 
 #include "models/common/steps/step_scope.h"
@@ -60,11 +61,11 @@ class StepNumber {
     return lone_ && slots_.front().place == place;
   }
 
-  /// True if it is a formula of `now` alone.
-  [[nodiscard]] bool follows_clock() const;
+  /// Nothing for a distribution.
+  [[nodiscard]] const std::optional<Formula>& formula() const { return formula_; }
 
-  /// Nothing unless it is a formula without names.
-  [[nodiscard]] std::optional<double> constant() const;
+  /// The places of the formula's names.
+  [[nodiscard]] const std::vector<StepSlot>& slots() const { return slots_; }
 
   /// True if it is the name of a reply, or of its missing keys: it may stand for a list.
   [[nodiscard]] bool may_be_list() const {
@@ -101,8 +102,8 @@ class StepCondition {
 
   [[nodiscard]] bool holds(const StepFrame& frame, Time now, RandomStream& random) const;
 
-  /// The constant times that it compares `now` with.
-  [[nodiscard]] std::vector<Time> moments() const;
+  /// The left and the right side of each comparison.
+  [[nodiscard]] std::vector<std::pair<const StepNumber*, const StepNumber*>> comparisons() const;
 
  private:
   struct Clause {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "models/common/steps/clock_analysis.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
-#include "sim/base/ranges.h"
 
 namespace napkin::components {
 
@@ -40,7 +40,9 @@ class StepCompiler {
   StepCompiler(const HoldsKeys& holds, const SettingKeys& settings, const StepReporter& report)
       : holds_(holds), report_(report) {
     for (const auto& [name, value] : settings) {
-      static_cast<void>(scope_.add_variable(name, value.kind));
+      if (const auto variable = scope_.add_variable(name, value.kind)) {
+        clock_.set_constant(*variable, value.value);
+      }
       program_.settings.push_back(value.value);
     }
   }
@@ -51,6 +53,8 @@ class StepCompiler {
     program_.variables = scope_.variables();
     program_.replies = scope_.replies();
     program_.reads_clock = scope_.reads_clock();
+    program_.follows_clock = clock_.drifts();
+    program_.moments = clock_.turns();
     for (const StepScope::NumberUse& use : scope_.number_uses()) {
       check_number_use(use);
     }
@@ -64,14 +68,6 @@ class StepCompiler {
       actions.push_back(prepare(step));
     }
     return actions;
-  }
-
-  void note_schedule(const StepAction& action) {
-    program_.follows_clock = program_.follows_clock || action.time.follows_clock();
-    program_.moments = joined(std::move(program_.moments), action.condition.moments());
-    for (const StepCondition& condition : action.conditions) {
-      program_.moments = joined(std::move(program_.moments), condition.moments());
-    }
   }
 
   StepAction prepare(const Step& step) {
@@ -111,7 +107,6 @@ class StepCompiler {
       default:
         break;
     }
-    note_schedule(action);
     action.outer_hold = hold_;
     if (step.hold) {  // no formula can name this variable
       hold_ = scope_.add_variable("hold " + std::to_string(action.number), QuantityKind::kNumber);
@@ -222,6 +217,10 @@ class StepCompiler {
     if (step.while_true) {
       action.condition =
           StepCondition(step.while_true->text, step.while_true->node, scope_, report_);
+      clock_.note_condition(action.condition);
+    }
+    for (const StepNumber* const amount : {&action.time, &action.bytes, &action.times}) {
+      clock_.note_amount(*amount);
     }
   }
 
@@ -230,6 +229,7 @@ class StepCompiler {
       const StepNumber value(key, scope_, report_);
       if (const auto variable = add_variable(name, value.kind(), key.node)) {
         action.assignments.emplace_back(*variable, value);
+        clock_.assign(*variable, value);
       }
     }
   }
@@ -286,6 +286,7 @@ class StepCompiler {
     for (const Way& way : step.branch) {
       if (way.when) {
         action.conditions.emplace_back(way.when->text, way.when->node, scope_, report_);
+        clock_.note_condition(action.conditions.back());
       }
       action.ways.push_back(prepare(way.steps));
     }
@@ -313,6 +314,7 @@ class StepCompiler {
   const HoldsKeys& holds_;
   const StepReporter& report_;
   StepScope scope_;
+  ClockAnalysis clock_;
   std::optional<std::uint32_t> hold_;  // see StepAction::outer_hold
   std::vector<NamedReply> named_replies_;
   StepProgram program_;

@@ -83,7 +83,7 @@ struct StepProgram {
   std::vector<double> settings;  ///< present values, in base units: the first variables
   std::size_t replies = 0;
   bool reads_clock = false;           ///< a formula uses `now`
-  bool follows_clock = false;         ///< the length of a work or a wait depends only on `now`
+  bool follows_clock = false;         ///< see ClockAnalysis::drifts
   std::vector<Time> moments;          ///< at which a condition on `now` turns
   std::vector<const Step*> calls;     ///< call steps, by StepAction::number
   std::vector<const Step*> messages;  ///< publish steps, likewise; and calls with keys

@@ -95,6 +95,7 @@ void judge_unreached(const ScenarioPlan& plan,
       doubt = notice_of_unreached(plan, result, process, false);
     }
   }
+  std::erase_if(unreached, is_drift);
   if (doubt) {
     result.notices.add(std::move(*doubt));
   } else if (const auto* const own =

@@ -51,7 +51,8 @@ static_assert(std::size(kPhaseWords) == static_cast<std::size_t>(PhaseType::kLum
 static_assert(std::ranges::is_sorted(kPhaseWords, {}, &PhaseWords::type));
 
 std::string_view clause_of(const SlowProcess& process) {
-  return kPhaseWords[static_cast<std::size_t>(process.type)].clause;
+  return is_drift(process) ? "the steps of {subject} change with {detail}"
+                           : kPhaseWords[static_cast<std::size_t>(process.type)].clause;
 }
 
 std::string_view unreached_clause(const SlowProcess& process, const UnreachedFacts& facts) {
@@ -80,6 +81,9 @@ std::string_view unreached_hint(const SlowProcess& process, const UnreachedFacts
   }
   if (process.type == PhaseType::kCacheFades && process.is_open_ended) {
     return "; warm: settled starts in its steady state";
+  }
+  if (is_drift(process)) {
+    return ". Test their last state with constant numbers";
   }
   if (process.type == PhaseType::kOverload && facts.is_still_changing) {
     return "; napkin plan --move tests the whole change";

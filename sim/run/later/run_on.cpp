@@ -23,7 +23,8 @@ constexpr std::int64_t kOpenEndedTimes = 32;
 constexpr std::int64_t kAlgorithmTimes = 12;
 /// A later run is cheap until it has used this fraction of the effort.
 constexpr std::uint64_t kCheapPartOfEffort = 16;
-/// A stretch that leaves an objective open is doubled so often.
+/// A stretch that leaves an objective open is doubled so often, and a worse one also while that is
+/// cheap.
 constexpr int kDoublingsMax = 4;
 
 /// Rounds a time up to one that reads well in a command.
@@ -132,15 +133,18 @@ class PhaseFollower {
            (!process.is_open_ended || is_worth_following(process, phase, pace));
   }
 
+  [[nodiscard]] bool is_cheap(const Pace& pace) const {
+    return pace.events < effort_ / kCheapPartOfEffort;
+  }
+
   /// An algorithm or a change may act at any time, so it is also followed while that is cheap.
   [[nodiscard]] bool is_worth_following(const SlowProcess& process,
                                         Time phase,
                                         const Pace& pace) const {
     const bool is_algorithm = process.type == PhaseType::kOwnAlgorithm;
-    const bool is_cheap =
-        (is_algorithm || (process.type == PhaseType::kChangeEnds && !process.is_likely_harmless)) &&
-        pace.events < effort_ / kCheapPartOfEffort;
-    return is_cheap ||
+    const bool may_act =
+        is_algorithm || (process.type == PhaseType::kChangeEnds && !process.is_likely_harmless);
+    return (may_act && is_cheap(pace)) ||
            phase / (is_algorithm ? kAlgorithmTimes : kOpenEndedTimes) <= written_.duration;
   }
 
@@ -196,7 +200,8 @@ class PhaseFollower {
                   [now](const SlowProcess& one) { return one.next_phase > now; });
     course_.unreached = joined(std::move(course_.unreached), pending);
     if (!phase && !has_passed) {
-      if (!is_open || doublings_ == kDoublingsMax) {
+      const bool is_worth_more = is_cheap(pace) && !judge_.undecided().empty();
+      if (!is_open || (doublings_ >= kDoublingsMax && !is_worth_more)) {
         return std::nullopt;
       }
       ++doublings_;

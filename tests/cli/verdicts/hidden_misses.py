@@ -99,7 +99,7 @@ class Formulas(Case):
 
     def test_a_doubt_names_the_turn_that_the_run_lacks(self):
         self.assertIn("acts after 4min. To include it: --duration 21min", self.napkin(0, "run", TWO_TURNS))
-        self.assertNotIn("The run ends", self.napkin(0, "run --duration 21min --load 40/s", TWO_TURNS))
+        self.assertNotIn("The run ends", self.napkin(None, "run --duration 21min --load 40/s", TWO_TURNS))
 
     def test_a_miss_names_the_turn_that_causes_it(self):
         steps = ("web.on.get=[{branch: [{when: now > 10min, steps: [{fail: unavailable}]}]},"
@@ -118,6 +118,30 @@ class Formulas(Case):
     def test_a_comparison_says_that_it_lacks_the_later_steps(self):
         steps = "web.on.get=[{work: 1ms}, {branch: [{when: now > 2min, steps: [{wait: 9ms}]}]}]"
         self.assertIn("a condition on now acts after 2min", self.napkin(0, "compare", WEB, steps))
+
+    def test_a_turn_is_found_through_formulas_and_variables(self):
+        for before, condition in (("", "now - 10min > 30min"), ("", "4 <= now / 10min"),
+                                  ("{set: {age: now / 1h}}, {set: {late: 3 * age}}, ", "late > 2"),
+                                  ("{set: {limit: 40min}}, ", "now > limit")):
+            steps = f"web.on.get=[{before}{{branch: [{{when: {condition}, steps: [{{fail: unavailable}}]}}]}}]"
+            self.assertEqual(self.later_phase(steps)["time_ns"], 2400e9, condition)
+
+    def test_steps_that_drift_with_the_clock_are_a_doubt(self):
+        for steps in ("{set: {age: now / 1d}}, {wait: 1ms + age * 1ms}",
+                      "{repeat: now / 1d, steps: [{work: 1ms}]}",
+                      "{branch: [{when: key < now / 1h, steps: [{work: 1ms}]}]}"):
+            self.assertIn("the steps of web change with now", self.napkin(0, "run", WEB, f"web.on.get=[{steps}]"))
+
+    def test_a_stopwatch_and_a_time_stamp_are_no_drift(self):
+        for steps in ("{set: {began: now}}, {work: 1ms}, {wait: now - began}",
+                      "{set: {until: now + 5ms}}, {repeat: 9, while: now < until, steps: [{wait: 2ms}]}",
+                      "{branch: [{when: now - value * 1us > 1d, steps: [{work: 1ms}]}]}"):
+            self.assertEqual(self.notices(0, WEB, f"web.on.get=[{steps}]"), {}, steps)
+
+    def test_why_claims_no_margin_for_a_later_state(self):  # a quarter more load overloads the later core
+        steps = "web.on.get=[{work: 1ms}, {branch: [{when: now > 5min, steps: [{work: 41ms}]}]}]"
+        self.assertIn("Within the written run, the verdict stays", self.napkin(0, "why", WEB, steps))
+        self.assertIn("The verdict stays", self.napkin(0, "why", WEB))
 
     def test_work_that_grows_with_the_clock_is_followed(self):  # after 250 s, it fills the core
         self.assertEqual(self.later_phase("web.on.get=[{work: now / 5000}]")["phase"], "own_algorithm")
@@ -141,6 +165,7 @@ class OtherStates(Case):
         answer = self.napkin(None, "plan --max load", WEB, *job)
         self.assertIn("but not for long", answer)
         self.assertNotIn("The bottleneck is web", answer)
+        self.assertIn("The load also changes how often cron calls", answer)
 
     def test_a_slice_does_not_pass_for_an_overloaded_system(self):
         self.napkin(1, "check", BROADCASTS)
