@@ -11,6 +11,9 @@ namespace napkin::components {
 
 namespace {
 
+/// The share of a number that its rounding errors stay below.
+constexpr double kRounding = 1e-12;
+
 /// In nanoseconds: 0, and then steps of 10% from a millisecond to ten years.
 const std::vector<double>& sample_times() {
   static const std::vector<double> kTimes = [] {
@@ -30,12 +33,18 @@ double difference(double one, double other, double tolerance) {
                                                                                       : 0;
 }
 
+/// For a difference at the first and the last time. A last one of 0 is lost in rounding errors.
+bool has_drifted(double first, double last) {
+  constexpr double kTolerance = 0.5;
+  return last != 0 && difference(last, first, kTolerance) != 0;
+}
+
 }  // namespace
 
 ClockAnalysis::Course ClockAnalysis::course_of(const StepSlot& slot) const {
   using enum StepSlot::Place;
   if (slot.place == kNow) {
-    return {.values = sample_times()};
+    return {.values = sample_times(), .others = sample_times()};
   }
   if (slot.place == kKey || slot.place == kUser || slot.place == kBytes) {
     return {.input = Input::kRequest};
@@ -56,16 +65,21 @@ ClockAnalysis::Course ClockAnalysis::course_of(const StepNumber& number) const {
     course.input = std::max(course.input, name.input);
     course.values.resize(std::max(course.values.size(), name.values.size()));
   }
+  course.others.resize(course.values.size());
   for (std::size_t index = 0; index < course.values.size(); ++index) {
-    const std::vector<double> values =
-        collected(names, [index](const Course& name) { return name.at(index); });
-    course.values[index] = number.formula()->compute(values).value_or(0);
+    const auto compute = [&](auto at) {
+      const std::vector<double> values =
+          collected(names, [&](const Course& name) { return (name.*at)(index); });
+      return number.formula()->compute(values).value_or(0);
+    };
+    course.values[index] = compute(&Course::at);
+    course.others[index] = compute(&Course::other_at);
   }
   return course;
 }
 
 void ClockAnalysis::set_constant(std::uint32_t variable, double value) {
-  variables_[variable] = {.values = {value}};
+  variables_[variable] = {.values = {value}, .others = {value}};
 }
 
 /// Another assignment may be in a branch that not all requests take. So the one that reads the
@@ -94,6 +108,13 @@ void ClockAnalysis::note_amount(const StepNumber& number) {
                         std::ranges::any_of(course.values, has_changed));
 }
 
+void ClockAnalysis::note_key(const StepNumber& number) {
+  const Course course = course_of(number);
+  const double first = course.others.front() - course.values.front();
+  const double last = difference(course.others.back(), course.values.back(), kRounding);
+  drifts_ = drifts_ || (course.input == Input::kRequest && has_drifted(first, last));
+}
+
 void ClockAnalysis::note_condition(const StepCondition& condition) {
   for (const auto& [left, right] : condition.comparisons()) {
     note_comparison(course_of(*left), course_of(*right));
@@ -103,19 +124,16 @@ void ClockAnalysis::note_condition(const StepCondition& condition) {
 /// Between two samples, the difference of the sides is taken as a straight line. That is exact for
 /// sums and multiples of `now`.
 void ClockAnalysis::note_comparison(const Course& left, const Course& right) {
-  constexpr double kTolerance = 1e-12;
   const Input input = std::max(left.input, right.input);
   if (input == Input::kStoredValue || (!left.reads_clock() && !right.reads_clock())) {
     return;
   }
   const std::vector<double>& times = sample_times();
   const auto gap_at = [&](std::size_t index) {
-    return difference(left.at(index), right.at(index), kTolerance);
+    return difference(left.at(index), right.at(index), kRounding);
   };
   if (input == Input::kRequest) {
-    constexpr double kOfNoDrift = 0.5;
-    const double late = gap_at(times.size() - 1);
-    drifts_ = drifts_ || (late != 0 && difference(late, gap_at(0), kOfNoDrift) != 0);
+    drifts_ = drifts_ || has_drifted(gap_at(0), gap_at(times.size() - 1));
     return;
   }
   std::optional<std::size_t> last;  // the last sample at which the sides differ

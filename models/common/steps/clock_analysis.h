@@ -24,6 +24,8 @@ class ClockAnalysis {
   void note_condition(const StepCondition& condition);
   /// For a number that makes load: a time, a size or a count of rounds.
   void note_amount(const StepNumber& number);
+  /// Keys may move with time, as those of a time series do. Only their range counts as an amount.
+  void note_key(const StepNumber& number);
 
   /// The times at which a condition turns for all requests.
   [[nodiscard]] const std::vector<Time>& turns() const { return turns_; }
@@ -35,14 +37,20 @@ class ClockAnalysis {
   /// What else a number depends on, from the least to the most uncertain.
   enum class Input : std::uint8_t { kNothing, kRequest, kStoredValue };
 
-  /// The values of a number over time. Each input other than the clock counts as 1.
+  /// The values of a number over time. Each input other than the clock counts as 1, and in
+  /// `others`, which are those of another request, as 2.
   struct Course {
     std::vector<double> values{1};  // a single one if the number does not read the clock
+    std::vector<double> others{2};
     Input input = Input::kNothing;
 
     [[nodiscard]] bool reads_clock() const { return values.size() > 1; }
 
     [[nodiscard]] double at(std::size_t index) const { return values[reads_clock() ? index : 0]; }
+
+    [[nodiscard]] double other_at(std::size_t index) const {
+      return others[reads_clock() ? index : 0];
+    }
   };
 
   [[nodiscard]] Course course_of(const StepSlot& slot) const;

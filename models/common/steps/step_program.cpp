@@ -222,6 +222,14 @@ class StepCompiler {
     for (const StepNumber* const amount : {&action.time, &action.bytes, &action.times}) {
       clock_.note_amount(*amount);
     }
+    clock_.note_key(action.key);
+    clock_.note_key(action.user);
+    for (const StepNumber& item : action.items) {
+      clock_.note_key(item);
+    }
+    for (const StepAction::Change& change : action.changes) {
+      clock_.note_key(change.key);
+    }
   }
 
   void prepare_assignments(const Step& step, StepAction& action) {

@@ -134,7 +134,7 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
   const std::string pattern =
       pattern_of(process,
                  {.should_skip = enough > kLongRun && !plan.keys.run.skip_quiet &&
-                                 process.type != PhaseType::kScriptThreshold,
+                                 process.type != PhaseType::kScriptThreshold && !is_turn(process),
                   .is_still_changing = is_still_changing(written, process.subject),
                   .has_reason = has_reason,
                   .has_begun = process.next_phase < written.duration});

@@ -95,7 +95,10 @@ std::string_view unreached_hint(const SlowProcess& process, const UnreachedFacts
 }  // namespace
 
 std::string pattern_of(const LaterMissFacts& miss) {
-  std::string pattern = "it holds for the first {written}, but not for long: ";
+  // An overload may leave the figure of this objective as it is.
+  std::string pattern = miss.is_overload
+                            ? "it holds for the first {written}, but the system does not last: "
+                            : "it holds for the first {written}, but not for long: ";
   if (miss.cause) {
     const bool has_no_end = miss.cause->type == PhaseType::kChangeEnds && miss.cause->is_open_ended;
     pattern += has_no_end ? "\"{detail}\" goes on" : clause_of(*miss.cause);

@@ -13,6 +13,7 @@ components:
 run: {duration: 30s, replications: 1}
 expect: [error_rate(get) < 1%]
 """
+DB = "components.db={kind: service, on: {get: [{work: 1ms}]}}"
 # All keys are loaded in the first seconds, so they expire together, when the database has long been slow.
 EXPIRING = """
 components:
@@ -128,15 +129,18 @@ class Formulas(Case):
 
     def test_steps_that_drift_with_the_clock_are_a_doubt(self):
         for steps in ("{set: {age: now / 1d}}, {wait: 1ms + age * 1ms}",
+                      "{set: {row: key * now / 1h}}, {call: db.get, key: row}",
                       "{repeat: now / 1d, steps: [{work: 1ms}]}",
                       "{branch: [{when: key < now / 1h, steps: [{work: 1ms}]}]}"):
-            self.assertIn("the steps of web change with now", self.napkin(0, "run", WEB, f"web.on.get=[{steps}]"))
+            self.assertIn("the steps of web change with now",
+                          self.napkin(0, "run", WEB, DB, f"web.on.get=[{steps}]"))
 
     def test_a_stopwatch_and_a_time_stamp_are_no_drift(self):
         for steps in ("{set: {began: now}}, {work: 1ms}, {wait: now - began}",
+                      "{call: db.get, key: key * 1M + now / 1min}",
                       "{set: {until: now + 5ms}}, {repeat: 9, while: now < until, steps: [{wait: 2ms}]}",
                       "{branch: [{when: now - value * 1us > 1d, steps: [{work: 1ms}]}]}"):
-            self.assertEqual(self.notices(0, WEB, f"web.on.get=[{steps}]"), {}, steps)
+            self.assertEqual(self.notices(0, WEB, DB, f"web.on.get=[{{call: db.get}}, {steps}]"), {}, steps)
 
     def test_why_claims_no_margin_for_a_later_state(self):  # a quarter more load overloads the later core
         steps = "web.on.get=[{work: 1ms}, {branch: [{when: now > 5min, steps: [{work: 41ms}]}]}]"
