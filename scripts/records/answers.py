@@ -9,7 +9,7 @@ from .job import ROOT, Job, run
 from .record import Record, page_record, read
 
 TEST = ROOT / "tests/cli/verdicts/recorded_answers.py"
-ANSWERS = ROOT / "tests/cli/verdicts/study/answers.csv"
+ANSWERS = ROOT / "tests/cli/verdicts/small_designs/answers.csv"
 
 
 def records(job: Job) -> Iterator[Record]:

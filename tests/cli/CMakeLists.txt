@@ -45,20 +45,20 @@ napkin_set_tier(long Verdicts.DoNotDependOnLuckWithTenSeeds)
 napkin_add_cli_test(CommandLine.ComparesResultsAndVariants verdicts/comparing.sh)
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable verdicts/cases.sh)
 add_test(NAME Verdicts.AreTrueForKnownSystems
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/true_verdicts.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/windows_and_outages.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.CoverFaultsRangesAndStops
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/fault_answers.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/faults_and_ranges.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.JudgesPullRequests
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/comparisons/pull_requests.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.AreMetOnlyForATestedSystem
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/notices.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Commands.ShareOneSteadyState
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Commands.KeepTheirAnswersAndEvents
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/recorded_answers.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Commands.KeepTheirAnswersAndEvents)
 add_test(NAME Commands.JudgeAsCheckDoes
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/one_study.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/commands_agree.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Generated.CommandsJudgeAlike
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generators/one_verdict.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Commands.JudgeAsCheckDoes Generated.CommandsJudgeAlike)
@@ -69,13 +69,13 @@ add_test(NAME Calendar.SkipsOnlyQuietTime
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_time.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Calendar.SkipsOnlyQuietTime)
 add_test(NAME Calendar.HidesNoLump
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/lumps.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_rare_events.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Calendar.HidesNoLump)
 napkin_add_sampled_test(Plans.AnswerForLargeSystems
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/large_systems.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/large_systems.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Plans.AnswerForLargeSystems)
 napkin_add_sampled_test(Plans.AreNotDeceivedByShortRuns
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/deceptive.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/misleading_trials.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Plans.AreNotDeceivedByShortRuns)
 add_test(NAME Keys.ThatActLateHaveADecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/late_keys.py $<TARGET_FILE:napkin>)
@@ -84,7 +84,7 @@ add_test(NAME Products.LoadWithTheirDefaults
 napkin_add_sampled_test(Features.WorkInPairs
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/feature_pairs.py $<TARGET_FILE:napkin>)
 add_test(NAME Stores.ChangeTheirMembers
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/members.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/members.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
@@ -147,9 +147,9 @@ add_test(NAME Products.GiveReasonsForWhatTheyIgnore
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WhyFindsTheWeakness
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/guilty_settings.py $<TARGET_FILE:napkin> 1)
 add_test(NAME CommandLine.WhyFindsTheWeaknessWithOtherSeeds
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 2 3)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/guilty_settings.py $<TARGET_FILE:napkin> 2 3)
 napkin_set_tier(long CommandLine.WhyFindsTheWeaknessWithOtherSeeds)
 napkin_add_sampled_test(CommandLine.MovesAreForecastAndPlanned
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
@@ -160,13 +160,13 @@ add_test(NAME Products.SettingsOfProxiesHaveTheirEffects
 add_test(NAME Products.SettingsOfStoresHaveTheirEffects
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/store_effects.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.AdvisesWhatAnEngineerWould
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/advice.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/remedy_ranking.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RemediesTryWhatTheUserWrote
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/remedies.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/remedy_search.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.AnswersHaveOneGrammar
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/screens.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/commands/answer_layout.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.ReviewsSeeWhatTheObjectivesSee
-  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/reviewed_changes.py $<TARGET_FILE:napkin>)
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/comparisons/reviewed_changes.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.HaveTheUsualProtections
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Kinds.WarnOfTheirGaps
@@ -251,13 +251,13 @@ add_test(NAME Scripts.HaveTheirPublishedEffects
 add_test(NAME Scripts.CountAsTheirBuiltInTwins
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scripts/twins.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.FindHiddenMisses
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/hidden_misses.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/clock_conditions.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WeighsEachDoubt
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/doubts.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RunsTheExamplesOfItsHelp
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/commands/help_examples.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.TellsWhyAndTestsTheCause
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/victim_stories.py $<TARGET_FILE:napkin>)
 add_test(NAME Instances.StartStopAndMeetTheirLimits
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/instances.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.HistoryIsReadableForCheckers
@@ -354,13 +354,13 @@ add_test(NAME Stores.FollowTheRealProcedures
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/procedures.py $<TARGET_FILE:napkin>)
 set_tests_properties(Stores.FollowTheRealProcedures PROPERTIES LABELS gate)
 add_test(NAME Connections.HaveTheirWholeLife
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/connections.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/connections.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/real_parts.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/pods_workers_and_networks.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/meanings.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/caches_faults_and_ids.py $<TARGET_FILE:napkin>)
 add_test(NAME Causes.NameTheDecision
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/decisions.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/automatic_decisions.py $<TARGET_FILE:napkin>)
 set_tests_properties(Connections.HaveTheirWholeLife Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
   Causes.NameTheDecision PROPERTIES LABELS gate)
 napkin_add_generator(Generated.SpellingsAgree generators/spellings.py gate 16 long 400)

@@ -1,6 +1,6 @@
 """after_the_run.py NAPKIN [TEST...]: MET also holds after the written end, and all commands judge alike.
 
-Each file in the folder `later` meets its objectives in its own short run. With NAPKIN_SAMPLE, the test leaves out the
+Each file in after_the_run/ meets its objectives in its own short run. With NAPKIN_SAMPLE, the test leaves out the
 long runs that show the misses, and the slower searches.
 """
 
@@ -42,7 +42,7 @@ expect: [error_rate(view) < 5%]
 
 
 def system(name):
-    text = (pathlib.Path(__file__).parent / "later" / f"{name}.yaml").read_text(encoding="utf-8")
+    text = (pathlib.Path(__file__).parent / "after_the_run" / f"{name}.yaml").read_text(encoding="utf-8")
     return re.sub(r"(?m)^(napkin|name):.*\n", "", text)
 
 

@@ -1,6 +1,6 @@
-"""Each command gives its recorded answer for the designs in study/, and needs less than a fifth more events.
+"""Each command gives its recorded answer for the designs in small_designs/, and needs less than a fifth more events.
 
-The record is study/answers.csv, and `scripts/renew answers` rewrites it. It has the exit status, the events and the
+The record is small_designs/answers.csv, and `scripts/renew answers` rewrites it. It has the exit status, the events and the
 deciding fields of the JSON. The events are empty if the JSON has none. NAPKIN_SAMPLE leaves out the slow searches.
 """
 
@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 
-DESIGNS = pathlib.Path(__file__).resolve().parent / "study"
+DESIGNS = pathlib.Path(__file__).resolve().parent / "small_designs"
 RECORD = DESIGNS / "answers.csv"
 COLUMNS = ["design", "command", "status", "events", "answer"]
 GROWTH_MAX = 0.2
@@ -209,7 +209,7 @@ def main():
     known = [(design, name) for design, names in COMMANDS.items() for name in names]
     chosen = [key for key in known if not options.names or {*key, ".".join(key)} & set(options.names)]
     if not chosen or options.record and options.names:
-        parser.error("expected names from study/answers.csv, and none with --record")
+        parser.error("expected names from small_designs/answers.csv, and none with --record")
     if os.environ.get("NAPKIN_SAMPLE") and not options.record:
         chosen = [key for key in chosen if ".".join(key) not in SLOW]
     if options.dump:

@@ -1,13 +1,17 @@
-"""real_parts.py NAPKIN [TEST...]: pods, workers, phones, network cards and managed balancers behave as real ones.
+"""pods_workers_and_networks.py NAPKIN [TEST...]: pods, workers, phones, network cards and managed balancers behave as real ones.
 
 Each expected value follows from the arithmetic or the rule beside it. scenarios/drills/generated has measurements.
 """
 
 import json
+import pathlib
 import re
+import sys
 import unittest
 
-from scenario_case import Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import Case  # noqa: E402
 
 
 class Answers(Case):

@@ -1,9 +1,13 @@
 """members.py NAPKIN: copies have the size of their store, and new servers meet the earlier events."""
 
 import json
+import pathlib
+import sys
 import unittest
 
-from scenario_case import Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import Case  # noqa: E402
 
 REGIONS = """regions: {eu: {}, us: {}, asia: {}}
 links: [{between: [eu, us], latency: 40ms}, {between: [eu, asia], latency: 60ms}, {between: [us, asia], latency: 60ms}]

@@ -5,10 +5,13 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import unittest
 from xml.etree import ElementTree
 
-from scenario_case import NAPKIN, Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import NAPKIN, Case  # noqa: E402
 
 IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 SMALL = """napkin: 1
@@ -32,7 +35,7 @@ CITED = (("drill", "wait: 0ms", "wait: 150ms", 1, "p99(pay, before 39s)"),
 
 
 def design(name):
-    return (pathlib.Path(__file__).parent / "reviews" / f"{name}.yaml").read_text()
+    return (pathlib.Path(__file__).parent / "reviewed_changes" / f"{name}.yaml").read_text()
 
 
 def unpassed(report):

@@ -1,4 +1,4 @@
-"""deceptive.py NAPKIN [TEST...]: searches give no false pass for systems that pass a short run or a lower load.
+"""misleading_trials.py NAPKIN [TEST...]: searches give no false pass for systems that pass a short run or a lower load.
 
 Each test says what a long run at full size shows. With NAPKIN_SAMPLE, only the cheap ones run.
 """
@@ -7,9 +7,12 @@ import json
 import os
 import pathlib
 import subprocess
+import sys
 import unittest
 
-from scenario_case import NAPKIN, Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import NAPKIN, Case  # noqa: E402
 
 HERE = pathlib.Path(__file__).resolve().parent
 dear = unittest.skipIf("NAPKIN_SAMPLE" in os.environ, "it takes over 10M events")
@@ -21,7 +24,7 @@ def text_of(file):
 
 class Plans(Case):
     def plan(self, status, name, *options):
-        text = text_of(HERE / "deceptive" / f"{name}.yaml")
+        text = text_of(HERE / "misleading_trials" / f"{name}.yaml")
         return json.loads(self.napkin(status, ["plan", "--json", *options], text))
 
     def missed_zones(self, name):

@@ -2,10 +2,14 @@
 
 import json
 import os
+import pathlib
 import re
+import sys
 import unittest
 
-from scenario_case import Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import Case  # noqa: E402
 
 # 47 servers with 4 cores are full at 18,800/s.
 FLEET = """

@@ -1,4 +1,4 @@
-"""hidden_misses.py NAPKIN: no formula, slice or settled start turns a miss into a pass."""
+"""clock_conditions.py NAPKIN: no formula, slice or settled start turns a miss into a pass."""
 
 import json
 import re

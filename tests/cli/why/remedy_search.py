@@ -1,11 +1,14 @@
-"""remedies.py NAPKIN: why and plan --fix try what the user wrote, mend several flaws, and compare in their causes."""
+"""remedy_search.py NAPKIN: why and plan --fix try what the user wrote, mend several flaws, and compare in their causes."""
 
 import json
 import os
 import pathlib
+import sys
 import unittest
 
-from scenario_case import Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import Case  # noqa: E402
 
 costly = unittest.skipIf("NAPKIN_SAMPLE" in os.environ, "only in the long tier")
 
@@ -126,7 +129,7 @@ expect: [error_rate(get) < 1%]
 
 
 def scenario(name):
-    lines = (pathlib.Path(__file__).parent / "remedies" / f"{name}.yaml").read_text().splitlines(keepends=True)
+    lines = (pathlib.Path(__file__).parent / "remedy_search" / f"{name}.yaml").read_text().splitlines(keepends=True)
     return "".join(line for line in lines if not line.startswith(("napkin:", "name:")))
 
 

@@ -1,4 +1,4 @@
-"""meanings.py NAPKIN [CASE...]: settled caches, faults, keys and options mean what their help says.
+"""caches_faults_and_ids.py NAPKIN [CASE...]: settled caches, faults, keys and options mean what their help says.
 
 Each expected value follows from the arithmetic beside it.
 """

@@ -1,4 +1,4 @@
-"""weaknesses.py NAPKIN [SEED...]: why finds the setting that did the harm, and tells a cure from a deception."""
+"""guilty_settings.py NAPKIN [SEED...]: why finds the setting that did the harm, and tells a cure from a deception."""
 
 import json
 import pathlib

@@ -1,10 +1,14 @@
-"""advice.py NAPKIN: why and plan --fix advise what an engineer would, and say what a remedy gives up."""
+"""remedy_ranking.py NAPKIN: why and plan --fix advise what an engineer would, and say what a remedy gives up."""
 
 import json
 import os
+import pathlib
+import sys
 import unittest
 
-from scenario_case import Case
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
+
+from scenario_case import Case  # noqa: E402
 
 IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 SEEDS = (1,) if IS_SAMPLE else (1, 2, 3)

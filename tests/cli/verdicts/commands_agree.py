@@ -7,7 +7,7 @@ import unittest
 
 from scenario_case import NAPKIN, Case
 
-STUDY = pathlib.Path(__file__).resolve().parent / "study"
+STUDY = pathlib.Path(__file__).resolve().parent / "small_designs"
 
 
 def design(name):

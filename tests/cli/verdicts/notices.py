@@ -1,4 +1,4 @@
-"""valid_runs.py NAPKIN [TEST...]: MET means that the written system was tested, and each output has its notices."""
+"""notices.py NAPKIN [TEST...]: MET means that the written system was tested, and each output has its notices."""
 
 import html
 import json

@@ -1,4 +1,4 @@
-"""screens.py NAPKIN: all answers have one grammar, agree in their figures, and end with a command that runs."""
+"""answer_layout.py NAPKIN: all answers have one grammar, agree in their figures, and end with a command that runs."""
 
 import functools
 import json
@@ -9,12 +9,15 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
-from scenario_case import NAPKIN
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "verdicts"))
 
-CATALOG = pathlib.Path(__file__).parent / "study" / "catalog.yaml"
+from scenario_case import NAPKIN  # noqa: E402
+
+CATALOG = pathlib.Path(__file__).parents[1] / "verdicts" / "small_designs" / "catalog.yaml"
 SHIPPED = [
     "first/three_tier", "help/balancer", "help/sql", "first/failover", "first/starter", "help/cache", "help/queue",
     "help/limiter", "help/retry", "help/breaker", "help/service", "help/timeline", "help/key_value", "help/cdn",

@@ -1,4 +1,4 @@
-"""true_verdicts.py NAPKIN: "met" and "survives" hold for small systems whose right answers are known."""
+"""windows_and_outages.py NAPKIN: "met" and "survives" hold for small systems whose right answers are known."""
 
 import json
 import pathlib
@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
-INPUTS = pathlib.Path(__file__).resolve().parent / "inputs"
+INPUTS = pathlib.Path(__file__).resolve().parent / "windows_and_outages"
 
 
 def call(command, name, *settings, options=(), memory=None):

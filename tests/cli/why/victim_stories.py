@@ -1,4 +1,4 @@
-"""why.py NAPKIN: napkin why tells the story of a victim, and tests the cause by further runs."""
+"""victim_stories.py NAPKIN: napkin why tells the story of a victim, and tests the cause by further runs."""
 
 import json
 import pathlib
