@@ -8,7 +8,6 @@
 #include "reports/cause_json.h"
 #include "reports/files/format_registry.h"
 #include "reports/files/json.h"
-#include "reports/former_names.h"
 #include "reports/move_text.h"
 #include "reports/notice_text.h"
 #include "reports/spread_json.h"
@@ -108,12 +107,11 @@ Json estimate(const NamedEstimate& named) {
                       {"withheld", estimate.withheld}};
 }
 
-Json replication(const ReplicationResult& replication, const RunResult& result) {
-  const std::vector<NamedValue> values = with_former_names(replication.values, result.components);
+Json replication(const ReplicationResult& replication) {
   return Json::Object{{"events", replication.events},
                       {"fingerprint", replication.fingerprint},
                       {"number", replication.number},
-                      {"values", collected(values, named_value)}};
+                      {"values", collected(replication.values, named_value)}};
 }
 
 Json time_part(const TimePart& part) {
@@ -365,11 +363,26 @@ Json skipped_span(const SkippedSpan& span) {
       {"since_ns", span.since.count()}, {"until_ns", span.until.count()}, {"weight", span.weight}};
 }
 
+/// `value(server.inside_0)` and so on: the shares of time with so many requests in a station.
+std::vector<NamedValue> occupancies(const std::vector<ComponentResult>& components) {
+  std::vector<NamedValue> all;
+  for (const ComponentResult& component : components) {
+    if (component.instances.empty()) {
+      continue;
+    }
+    for (const NamedValue& value : component.instances.front().values) {
+      if (value.name.starts_with("inside_") && value.name != "inside_variance") {
+        all.push_back(value);
+        all.back().name = fmt::format("value({}.{})", component.name, value.name);
+      }
+    }
+  }
+  return all;
+}
+
 Json document(const RunResult& result) {
   const auto cause = [&result](const Cause& one) { return cause_json(result, one); };
-  const auto own = [&result](const ReplicationResult& one) { return replication(one, result); };
-  const std::vector<NamedValue> values =
-      joined(with_former_names(result.values, result.components), occupancies(result.components));
+  const std::vector<NamedValue> values = joined(result.values, occupancies(result.components));
   return Json::Object{{"assumptions", result.notices.only(NoticeCode::kAssumption).texts()},
                       {"audit", collected(result.audit, audit_line)},
                       {"bottleneck", result.bottleneck ? bottleneck(*result.bottleneck) : Json()},
@@ -395,7 +408,7 @@ Json document(const RunResult& result) {
                       {"overloads", collected(result.overloads, overload)},
                       {"pilot_events", result.skipping.pilot_events},
                       {"replication", result.replication},
-                      {"replications", collected(result.replicated, own)},
+                      {"replications", collected(result.replicated, replication)},
                       {"scenario", scenario(result.scenario)},
                       {"schema_version", result.schema_version},
                       {"seed", result.seed},
