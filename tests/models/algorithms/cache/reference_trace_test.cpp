@@ -9,7 +9,10 @@
 
 #include "models/algorithms/cache/belady.h"
 #include "models/algorithms/cache/cache_policy.h"
+#include "models/algorithms/cache/lirs.h"
 #include "models/algorithms/cache/slru.h"
+#include "models/algorithms/cache/two_queue.h"
+#include "models/algorithms/cache/w_tiny_lfu.h"
 #include "tests/models/algorithms/random_words.h"
 #include "tests/models/algorithms/reference_csv.h"
 
@@ -103,6 +106,32 @@ TEST(ReferenceTrace, NoPolicyMissesLessThanBelady) {
           << name << " " << capacity;
     }
   }
+}
+
+/// Hits in a loop over more keys than a cache of 100 objects holds.
+int hits_in_loop(CachePolicy& policy) {
+  int hits = 0;
+  for (CacheKey step = 0; step < 1200; ++step) {
+    hits += policy.access(step % 120) ? 1 : 0;
+  }
+  return hits;
+}
+
+TEST(CachePolicyOptions, SharesOfTheQueuesDecideTheHitsOfALoop) {
+  // With all of the capacity in the first queue, these policies are LRU, which a loop defeats.
+  LirsPolicy lirs(100);
+  LirsPolicy only_hir(100, {.hir_share = 1});
+  EXPECT_GT(hits_in_loop(lirs), 0);
+  EXPECT_EQ(hits_in_loop(only_hir), 0);
+  WTinyLfuPolicy tiny(100);
+  WTinyLfuPolicy only_window(100, {.window_share = 1});
+  EXPECT_GT(hits_in_loop(tiny), 0);
+  EXPECT_EQ(hits_in_loop(only_window), 0);
+  // A key returns 20 evictions later, so 5 ghosts are too few to remember the key.
+  TwoQueuePolicy two_queue(100);
+  TwoQueuePolicy few_ghosts(100, {.out_share = 0.05});
+  EXPECT_GT(hits_in_loop(two_queue), 0);
+  EXPECT_EQ(hits_in_loop(few_ghosts), 0);
 }
 
 }  // namespace

@@ -192,5 +192,12 @@ TEST(BTreeCost, PredictsTheIoOfABufferPool) {
   }
 }
 
+TEST(BTreeCost, DoubleWriteCountsEachPageTwice) {
+  const BTreeIo page{.pages_written = 1};
+  const BTreeCost twice(BTreeOptions{}, 1000);
+  const BTreeCost once(BTreeOptions{.double_write = false}, 1000);
+  EXPECT_DOUBLE_EQ(twice.write_amplification(page), 2 * once.write_amplification(page));
+}
+
 }  // namespace
 }  // namespace napkin::algorithms

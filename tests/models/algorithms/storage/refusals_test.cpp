@@ -23,6 +23,8 @@ TEST(Storage, RefusesWhatCannotWork) {
       {"tiered compaction: tables_max",
        [] { TieredCompaction({.tables_min = 8, .tables_max = 7}); }},
       {"tiered compaction: similar_min", [] { TieredCompaction({.similar_min = 0.0}); }},
+      {"tiered compaction: similar_min must be in (0, 1] and similar_max",
+       [] { TieredCompaction({.similar_max = 0.9}); }},
       {"ordered key: ends before the part that was asked for",
        [] { OrderedKeyReader("1234567").number(); }},
       {"ordered key: ends before the part that was asked for",
