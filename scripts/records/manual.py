@@ -28,10 +28,10 @@ def pages() -> list[Path]:
     return sorted(page for page in ROOT.glob("docs/**/*.md") if CONSOLE.search(read(page)) and page not in slow_pages())
 
 
-def input_files() -> dict[str, str]:
+def input_files(root: Path = ROOT) -> dict[str, str]:
     """The blocks of YAML or CSV whose first line is a comment with a file name."""
     files: dict[str, str] = {}
-    for page in [ROOT / "README.md", *ROOT.glob("docs/**/*.md")]:
+    for page in [root / "README.md", *root.glob("docs/**/*.md")]:
         for text, name in INPUT_FILE.findall(read(page)):
             if files.setdefault(name, text) != text:
                 raise RenewError(f"expected one {name} in the manual, found another in {page}; rename it")

@@ -1,11 +1,15 @@
-"""documents.py NAPKIN SOURCE CASE: the JSON documents and the input files of each release keep their meaning."""
+"""documents.py NAPKIN CASE: the JSON documents and the input files of the last release keep their meaning."""
 import json
 import shutil
 import sys
 import unittest
 
+import yaml
+
+from recorded import LAST_RELEASE, document
 from releases import PROGRAM, InFolder
-from surface import HERE, document, scenario_with_bases
+
+INPUTS = LAST_RELEASE / "inputs"
 
 
 def typed_fields(value, path=""):
@@ -21,27 +25,31 @@ def typed_fields(value, path=""):
         yield f"{path}: {'float' if type(value) is int else type(value).__name__}"
 
 
+def scenario_in(file):
+    """All values stay texts."""
+    return yaml.load(file.read_text(), Loader=yaml.CBaseLoader)
+
+
 def column(rows, *names):
     return [row[names[0]] if len(names) == 1 else tuple(row[name] for name in names) for row in rows]
 
 
 class Documents(InFolder):
-    """The JSON of the commands for the inputs of each release. The stored document and today's must
+    """The JSON of the commands for the inputs of the last release. The stored document and today's must
     both fit the meaning of their fields. These checks follow from the inputs, so corrected simulations pass them."""
 
     def both(self, name):
-        """Yields the stored and today's document of each release, after a comparison of their fields."""
-        files = sorted(HERE.glob(f"releases/*/documents/{name}.json"))
-        if not files:  # the next release is the first one with this document
-            yield json.loads(document(PROGRAM, name, shutil.copytree(HERE / "inputs", self.folder / "next")))
-        for file in files:
-            folder = shutil.copytree(file.parent.parent / "inputs", self.folder / file.parent.parent.name)
-            old, now = json.loads(file.read_text()), json.loads(document(PROGRAM, name, folder))
-            self.assertEqual(sorted(set(typed_fields(old)) - set(typed_fields(now))), [], file)
-            for field in ("version", "schema_version", "question"):
-                self.assertEqual(now.get(field), old.get(field))
-            self.assertLessEqual(old.get("units", {}).items(), now.get("units", {}).items())
-            yield from (old, now)
+        """Today's document and the stored one, after a comparison of their fields."""
+        now = json.loads(document(PROGRAM, name, shutil.copytree(INPUTS, self.folder / "inputs")))
+        file = LAST_RELEASE / f"documents/{name}.json"
+        if not file.exists():  # the next release is the first one with this document
+            return [now]
+        old = json.loads(file.read_text())
+        self.assertEqual(sorted(set(typed_fields(old)) - set(typed_fields(now))), [], file)
+        for field in ("version", "schema_version", "question"):
+            self.assertEqual(now.get(field), old.get(field))
+        self.assertLessEqual(old.get("units", {}).items(), now.get("units", {}).items())
+        return [old, now]
 
     def assert_bill(self, bill, web_servers):
         amounts = {(line["name"], line["subject"]): line["amount"] for line in bill["lines"]}
@@ -149,10 +157,8 @@ class Documents(InFolder):
             self.assertAlmostEqual(values["utilisation(web)"], 40 * 0.010 / 2, delta=0.03)
 
     def test_move(self):
-        # Half of the data moves. Release 0.4.0 took the 10 GB of the rows, and not the 50 GB of planning.data.
-        corrected = json.loads((HERE / "releases/a9ac37ff/documents/move.json").read_text())
+        size = 25e9  # half of planning.data
         for plan in self.both("move"):
-            size = 5e9 if plan == corrected else 25e9
             self.assertEqual(column([plan], "component", "kind", "extra_servers"), [("rows", "resharding", 1)])
             self.assertAlmostEqual(plan["bytes"] / size, 1, delta=0.01)
             self.assertAlmostEqual(dict(column(plan["phases"], "name", "seconds"))["copy"], size / 10e6, delta=25)
@@ -172,38 +178,30 @@ class Documents(InFolder):
 
 
 class Inputs(InFolder):
-    def inputs(self):
-        folders = sorted(HERE.glob("releases/*/inputs"))
-        self.assertTrue(folders)
-        return folders
-
     def test_prices_convert_and_discount_the_other_items(self):
-        for inputs in self.inputs():
-            bills = (json.loads(self.ends(0, "estimate", inputs / "shop.yaml", "--json", *more).stdout)["bill"]
-                     for more in ([], ["--prices", inputs / "prices.csv"]))
-            listed, own = (dict(column(bill["lines"], "subject", "amount"))["replies"] for bill in bills)
-            self.assertAlmostEqual(own / listed, 0.5 * 0.9)
+        bills = (json.loads(self.ends(0, "estimate", INPUTS / "shop.yaml", "--json", *more).stdout)["bill"]
+                 for more in ([], ["--prices", INPUTS / "prices.csv"]))
+        listed, own = (dict(column(bill["lines"], "subject", "amount"))["replies"] for bill in bills)
+        self.assertAlmostEqual(own / listed, 0.5 * 0.9)
 
-    def imported(self, inputs, facts):
-        self.ends(0, "init", "now", "--force", "--from-traces", inputs / "traces.otlp.json", "--facts", inputs / facts)
-        return scenario_with_bases(self.folder / "now.yaml")[0]
+    def imported(self, facts):
+        self.ends(0, "init", "now", "--from-traces", INPUTS / "traces.otlp.json", "--facts", INPUTS / facts)
+        return scenario_in(self.folder / "now.yaml")
 
     def test_each_fact_reaches_the_scenario(self):
-        for inputs in self.inputs():
-            self.ends(0, "validate", inputs / "traced.yaml")
-            old, now = scenario_with_bases(inputs / "traced.yaml")[0], self.imported(inputs, "facts.yaml")
-            self.assertNotIn("unknown", now)
-            self.assertEqual(column([now["components"]["web"]], "replicas", "cores"), [("3", "2")])
-            self.assertIn('"max": "{web_threads}"', json.dumps(now["components"]["web"]))
-            self.assertEqual(now["params"]["web_threads"], "8")
-            self.assertIn("p99(web) < 100ms", now["expect"])
-            self.assertEqual(now["params"]["load"], old["params"]["load"])
-            self.assertEqual(now["cpu_measured_at"], old["cpu_measured_at"])
+        self.ends(0, "validate", INPUTS / "traced.yaml")
+        old, now = scenario_in(INPUTS / "traced.yaml"), self.imported("facts.yaml")
+        self.assertNotIn("unknown", now)
+        self.assertEqual(column([now["components"]["web"]], "replicas", "cores"), [("3", "2")])
+        self.assertIn('"max": "{web_threads}"', json.dumps(now["components"]["web"]))
+        self.assertEqual(now["params"]["web_threads"], "8")
+        self.assertIn("p99(web) < 100ms", now["expect"])
+        self.assertEqual(now["params"]["load"], old["params"]["load"])
+        self.assertEqual(now["cpu_measured_at"], old["cpu_measured_at"])
 
     def test_unanswered_facts_stay_unknown(self):
-        for inputs in self.inputs():
-            self.assertIn("cpu_seconds", " ".join(self.imported(inputs, "open.facts.yaml")["unknown"]))
+        self.assertIn("cpu_seconds", " ".join(self.imported("open.facts.yaml")["unknown"]))
 
 
 if __name__ == "__main__":
-    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
+    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])

@@ -36,7 +36,7 @@ function openShelf(page, entries) {
 }
 
 async function record(page) {
-  const read = name => readFileSync(join(release, name), 'utf8');
+  const read = name => readFileSync(join(import.meta.dirname, 'last_release', name), 'utf8');
   const start = {name: 'own/answer', text: read('inputs/answer.yaml').replace(/^#.*\n/gm, ''), seed: '7',
     lesson: 'shortener', files: {'own/question.yaml': read('inputs/question.yaml')}, places: {web: {x: 10, y: 20}}};
   const shelf = openShelf(page, {});

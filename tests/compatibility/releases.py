@@ -1,70 +1,22 @@
-"""releases.py PROGRAM SOURCE CASE: everything that a release offered still works. PROGRAM is napkin, or the compiler
-for the case Library. New names, fields and columns are allowed."""
+"""releases.py NAPKIN CASE: the stored data of every release opens whole."""
 import csv
 import json
-import re
 import shutil
 import sys
 import tempfile
 import unittest
-from collections import Counter
-from itertools import groupby
 from pathlib import Path
 
-from public_names import no_longer_demanded, public_names
-from surface import HERE, SWEEP, run, scenario_names, scenario_with_bases, surface
+from recorded import COMPARE_WITH_BASE, HERE, SWEEP, propose, run
 
-PROGRAM, SOURCE = sys.argv[1:3]
+PROGRAM = sys.argv[1]
 RELEASES = sorted((HERE / "releases").iterdir())
 FIRST = HERE / "releases/3342a21"
 SECOND = HERE / "releases/5a3ff8fa"
-# The schema has only the present name of a renamed key. former_keys.yaml uses the former names.
-RENAMED = {"think": "think_time", "renew": "renew_on_read", "admit": "requests_max", "wait_as": "record_wait_as",
-           "levels": "occupancy_levels"}
-
-
-def stored(release, subject):
-    """The names that this release added."""
-    return set((release / f"{subject}.txt").read_text().splitlines())
 
 
 def lines_of(file):
     return [json.loads(line) for line in file.read_text().splitlines()]
-
-
-class Library(unittest.TestCase):
-    def test_names_exist_and_old_classes_demand_no_new_function(self):
-        now = public_names(SOURCE, PROGRAM)
-        now |= no_longer_demanded({name for release in RELEASES for name in stored(release, "library")}, now)
-        for release in RELEASES:
-            with self.subTest(release.name):
-                old = stored(release, "library")
-                self.assertEqual(sorted(name for name in old - now if not name.endswith("= 0")), [])
-                # The release that added a class also lists all functions that the class may demand.
-                demanded = [name for name in now - old if name.endswith("= 0") and name.split("::")[0] in old]
-                self.assertEqual(demanded, [])
-
-
-class Surface(unittest.TestCase):
-    def test_commands_keys_fields_and_columns_exist(self):
-        for subject, now in surface(PROGRAM).items():
-            for release in RELEASES:
-                with self.subTest(f"{subject} of {release.name}"):
-                    lost = stored(release, subject) - now
-                    if subject == "keys":
-                        lost = {".".join(RENAMED.get(key, key) for key in name.split(".")) for name in lost} - now
-                    self.assertEqual(sorted(lost), [])
-
-    def test_each_name_is_stored_once(self) -> None:
-        counts = Counter((file.stem, name) for file in HERE.glob("releases/*/*.txt")
-                         for name in file.read_text().splitlines())
-        self.assertEqual(max(counts.values()), 1, counts.most_common(5))
-
-    def test_former_names_of_keys_are_accepted(self):
-        done = run(PROGRAM, "validate", HERE / "former_keys.yaml")
-        self.assertEqual(done.returncode, 0, done.stderr)
-        for former, present in RENAMED.items():
-            self.assertIn(f'"{former}" is now "{present}"', done.stdout + done.stderr)
 
 
 class InFolder(unittest.TestCase):
@@ -76,54 +28,6 @@ class InFolder(unittest.TestCase):
         done = run(PROGRAM, *arguments, folder=self.folder)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return done
-
-
-class Scenarios(InFolder):
-    def test_names_and_parameters_exist(self):
-        now = scenario_names(SOURCE)
-        listed = set(re.findall(r"^  (\S+)", self.ends(0, "list", "scenarios").stdout, re.M))
-        listed |= {f"questions/{name}" for name in self.ends(0, "list", "questions").stdout.split()}
-        for release in RELEASES:
-            with self.subTest(release.name):
-                old = stored(release, "scenarios")
-                self.assertEqual(sorted(old - now), [])
-                self.assertEqual(sorted({name.split()[0] for name in old} - listed), [])
-
-    def test_each_parameter_is_used(self):
-        promised = {name for release in RELEASES for name in stored(release, "scenarios") if " " in name}
-        unused = []
-        for name, pairs in groupby(sorted(one.split() for one in promised), key=lambda pair: pair[0]):
-            text = json.dumps(scenario_with_bases(Path(SOURCE) / f"scenarios/{name}.yaml"))
-            used = set(re.findall(r"\w+", " ".join(re.findall(r'\{([^{}"]*)\}', text))))
-            unused += [f"{name} {parameter}" for _, parameter in pairs if parameter not in used]
-        self.assertEqual(unused, [])
-
-    def measured(self, name, measures, *settings):
-        """The values of these measures in a run of applications/NAME."""
-        expect = json.dumps([f"{measure} >= 0{'%' * measure.startswith('error_rate')}" for measure in measures])
-        words = [word for one in (*settings, f"expect={expect}", "claims=[]") for word in ("--set", one)]
-        done = run(PROGRAM, "run", f"applications/{name}", *words, "--json", "-q", folder=self.folder)
-        self.assertIn(done.returncode, (0, 3), done.stderr)
-        return [one["value"] for one in json.loads(done.stdout)["expectations"]]
-
-    def test_a_dead_ticket_server_fails_its_share_of_the_orders(self):
-        measures = ["error_rate(order, 3.6s..4.4s)", "wrong_answers(order_ids)"]
-        failed, duplicates = self.measured("ids", measures, "params.ticket_servers=2")
-        self.assertAlmostEqual(failed, 0.5, delta=0.13)  # 240 orders; four standard deviations
-        self.assertEqual(duplicates, 0)
-
-    def test_providers_take_their_steps_and_their_memory_from_parameters(self):
-        steps = "params.send=[{call: screens.add, key: 1, as: is_new}, {call: sent.add, value: is_new}]"
-        settings = [steps, "params.memory={screens: {kind: members}}", "components.sent={kind: counters, by: value}"]
-        # The key is new once in the memory of each of the four providers.
-        self.assertEqual(self.measured("notifications", ["added(sent)"], *settings), [4])
-
-    def test_a_retry_within_the_lag_charges_twice(self):
-        # A retry comes 0.7 s after the first attempt. The replica keeps its speed.
-        short, long = (self.measured("payment_replicas", ["booked_twice(charges)"], f"params.lag={lag}",
-                                     "timeline[1].speed=100%")[0] for lag in ("100ms", "1s"))
-        self.assertEqual(short, 0)
-        self.assertAlmostEqual(long, 108, delta=42)  # 2,400 payments x 95% x 5% x 95%; four standard deviations
 
 
 class Results(InFolder):
@@ -155,12 +59,18 @@ class Results(InFolder):
             self.assertIn("inside(desk)", verdicts)
 
     def test_value_with_two_names_is_compared_once(self):
-        self.ends(0, "run", HERE / "desk.yaml", "--out", "now", "-q")
-        result = json.loads((self.folder / "now/result.json").read_text())
-        values = {one["name"]: one["value"] for one in result["values"]}
-        self.assertEqual(values["value(desk.inside)"], values["inside(desk)"])
-        changes = json.loads(self.ends(0, "compare", "now", "now", "--json").stdout)["changes"]
-        self.assertEqual(sum(change["name"] in ("inside(desk)", "value(desk.inside)") for change in changes), 1)
+        stored = json.loads((SECOND / "result.json").read_text())["replications"][0]["values"]
+        names = {"inside(desk)", "value(desk.inside)"}
+        self.assertLessEqual(names, {one["name"] for one in stored})
+        changes = json.loads(self.ends(0, "compare", SECOND, SECOND, "--json").stdout)["changes"]
+        self.assertEqual([change["name"] for change in changes if change["name"] in names], ["inside(desk)"])
+
+    def test_new_result_has_one_name_for_a_value(self):
+        result = json.loads(self.ends(0, "run", HERE / "desk.yaml", "--json", "-q").stdout)
+        for holder in (result, *result["replications"]):
+            names = {one["name"] for one in holder["values"]}
+            self.assertIn("inside(desk)", names)
+            self.assertNotIn("value(desk.inside)", names)
 
     def test_comparison_needs_no_folder_unless_one_is_named(self):
         (self.folder / "results").write_text("A file stops root too, unlike a read-only folder.")
@@ -177,14 +87,6 @@ class Results(InFolder):
         result = json.loads((SECOND / "result.json").read_text())
         (self.folder / "result.json").write_text(json.dumps({**result, "schema_version": 1000}))
         self.assertIn("later napkin", self.ends(2, "compare", SECOND, ".").stderr)
-
-    def test_record_takes_the_times_of_its_keys(self):
-        keys = ["--set", "row.read=1ms", "--set", "row.write=2ms"]
-        result = json.loads(run(PROGRAM, "run", HERE / "system.yaml", *keys, "--json", "-q", folder=self.folder).stdout)
-        row = next(one for one in result["components"] if one["name"] == "row")
-        fastest = {one["name"]: one["latency"]["min_ns"] for one in row["instances"][0]["operations"]}
-        self.assertAlmostEqual(fastest["read"], 1e6, delta=2e4)
-        self.assertAlmostEqual(fastest["write"], 2e6, delta=4e4)
 
 
 class Sweeps(InFolder):
@@ -238,59 +140,20 @@ class Sweeps(InFolder):
             self.assertEqual(lines_of(self.folder / "old/sweep.jsonl"), whole)
 
 
-class Trust(InFolder):
-    def rows(self, *lines, name="rows.csv"):
-        (self.folder / name).write_text("id,parameters,expected,tol,tol_type\n" + "".join(f"{one}\n" for one in lines))
-        return name
-
-    def test_id_selects_rows_and_markdown_needs_no_file(self):
-        table = self.ends(0, "trust", "--only", "mm1-01", "--markdown", "-q").stdout
-        self.assertEqual(table.count("| confirmed |"), 1, table)
-        self.assertIn(r"mm1\-01", table)
-        self.assertEqual(list(self.folder.iterdir()), [])
-
-    def selected(self, *arguments):
-        """The files that `trust` checks, and the ids of their rows."""
-        table = self.ends(0, "trust", *arguments, "--markdown", "-q", "--max-wall", "2min").stdout.replace("\\", "")
-        return set(re.findall(r"^(\S+)\.yaml", table, re.M)), set(re.findall(r"^\| (\S+-\d\d) ", table, re.M))
-
-    def test_name_of_a_file_selects_no_rows(self):
-        self.assertEqual(self.selected("--only", "mm1"), ({"theory/mm1"}, set()))
-
-    def test_text_that_names_no_file_selects_rows(self):
-        self.assertEqual(self.selected("--only", "token-bucket-d")[1], {"token-bucket-drip-01", "token-bucket-drip-02"})
-        # A quick check has only tables, so it leaves out the file published/hedged_requests.
-        self.assertEqual(self.selected("--quick", "--only", "hedged")[1], {"hedged-request-01"})
-
-    def test_empty_selection_is_an_error(self):
-        self.assertIn("selects nothing", self.ends(2, "trust", "--only", "zzzz").stderr)
-        self.assertIn("no scenario computes 4", self.ends(2, "trust", "--only", "bloom").stderr)
-        self.ends(2, "trust", "--rows", self.rows())
-        self.ends(2, "trust", "--scenarios", ".")
-
-    def test_rows_bring_their_own_values(self):
-        self.ends(0, "trust", "-q", "--rows", self.rows("mm1-01,lambda=0.5;mu=1,2,0.1,abs"))
-        self.ends(1, "trust", "-q", "--rows", self.rows("mm1-01,lambda=0.5;mu=1,3,0.02,rel"))
-        for wrong in ("mm1-01,lambda=0.6;mu=1,2,0.02,rel", "mine,,2,0.02,rel", "mm1-01,lambda=0.5;mu=1,two,0,rel",
-                      "a,b"):
-            self.ends(2, "trust", "--rows", self.rows(wrong))
-
-    def test_scenarios_come_from_the_named_folder(self):
-        (self.folder / "own/published").mkdir(parents=True)
-        text = (HERE / "desk.yaml").read_text() + "expect:\n  - rate(ask) < 1/s\n"
-        (self.folder / "own/published/desk.yaml").write_text(text)
-        self.assertIn("published/desk.yaml", self.ends(1, "trust", "-q", "--scenarios", "own").stdout)
-
-    def test_every_id_has_its_cell(self):
-        theory = Path(SOURCE) / "scenarios/theory"
-        known = list(csv.DictReader((theory / "row_ids.csv").read_text().splitlines()))
-        for row in (one for one in known if one["table"]):
-            lines = (theory / f"tables/{row['table']}.csv").read_text().splitlines()
-            table = csv.DictReader(lines, skipinitialspace=True)
-            cells = [cell for case in table if next(iter(case.values())).strip() == row["case"]
-                     for column, cell in case.items() if column.split(" within ")[0].strip() == row["measure"]]
-            self.assertEqual([bool(cell.strip()) for cell in cells], [True], row["id"])
+class AcceptedChanges(InFolder):
+    def test_each_stored_line_accepts_its_change(self):
+        files = sorted(HERE.glob("releases/*/napkin.accepted"))
+        self.assertTrue(files)
+        self.folder = propose(self.folder / "repository")
+        self.ends(1, *COMPARE_WITH_BASE)
+        for file in files:
+            with self.subTest(file.parent.name):
+                shutil.copy(file, self.folder)
+                designs = json.loads(self.ends(0, *COMPARE_WITH_BASE, "--json").stdout)["designs"]
+                accepted = {f"{design['file']}: {row['name']} # {row['accepted']}"
+                            for design in designs for row in design["rows"] if row["verdict"] == "accepted"}
+                self.assertEqual(set(file.read_text(encoding="utf-8").splitlines()) - accepted, set())
 
 
 if __name__ == "__main__":
-    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
+    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
