@@ -250,8 +250,14 @@ add_test(NAME Scripts.HaveTheirPublishedEffects
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scripts/published.py $<TARGET_FILE:napkin>)
 add_test(NAME Scripts.CountAsTheirBuiltInTwins
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scripts/twins.py $<TARGET_FILE:napkin>)
-add_test(NAME Verdicts.FindHiddenMisses
+add_test(NAME Verdicts.FindHiddenMisses/clock_conditions
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/clock_conditions.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.FindHiddenMisses/slices_and_full_caches
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/slices_and_full_caches.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.FindHiddenMisses/later_misses
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/later_misses.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.FindHiddenMisses/answer_sentences
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/commands/answer_sentences.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WeighsEachDoubt
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/doubts.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(CommandLine.RunsTheExamplesOfItsHelp
@@ -355,14 +361,30 @@ add_test(NAME Stores.FollowTheRealProcedures
 set_tests_properties(Stores.FollowTheRealProcedures PROPERTIES LABELS gate)
 add_test(NAME Connections.HaveTheirWholeLife
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/connections.py $<TARGET_FILE:napkin>)
-add_test(NAME Parts.BehaveAsRealOnes
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/pods_workers_and_networks.py $<TARGET_FILE:napkin>)
-add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/caches_faults_and_ids.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/pods
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/pods.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/workers
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/workers.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/push_servers
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/push_servers.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/network_cards
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/network_cards.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/managed_balancers
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/managed_balancers.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/caches
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/caches.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/idle_faults
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/idle_faults.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/tickets
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/tickets.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/load_and_kill
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/commands/load_and_kill.py $<TARGET_FILE:napkin>)
+foreach(subject caches idle_faults tickets load_and_kill)
+  napkin_set_tier(gate Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/${subject})
+endforeach()
 add_test(NAME Causes.NameTheDecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/why/automatic_decisions.py $<TARGET_FILE:napkin>)
-set_tests_properties(Connections.HaveTheirWholeLife Verdicts.CachesFaultsAndOptionsMeanWhatTheySay
-  Causes.NameTheDecision PROPERTIES LABELS gate)
+set_tests_properties(Connections.HaveTheirWholeLife Causes.NameTheDecision PROPERTIES LABELS gate)
 napkin_add_generator(Generated.SpellingsAgree generators/spellings.py gate 16 long 400)
 add_test(NAME Stores.HavePlansForTheirOperations
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/plans.py $<TARGET_FILE:napkin> postgresql cassandra)

@@ -1,4 +1,4 @@
-"""clock_conditions.py NAPKIN: no formula, slice or settled start turns a miss into a pass."""
+"""clock_conditions.py NAPKIN: no formula on the clock turns a later miss into a pass."""
 
 import json
 import re
@@ -14,35 +14,6 @@ run: {duration: 30s, replications: 1}
 expect: [error_rate(get) < 1%]
 """
 DB = "components.db={kind: service, on: {get: [{work: 1ms}]}}"
-# All keys are loaded in the first seconds, so they expire together, when the database has long been slow.
-EXPIRING = """
-components:
-  users: {kind: clients, arrivals: {poisson: 100/s}, key: {uniform: {low: 1, high: 500}}, calls: web.get}
-  web: {kind: service, on: {get: [{call: cache.get, not_found: [{call: db.read}, {call: cache.put}]}]}}
-  cache: {kind: cache, ttl: 10min}
-  db: {kind: sql, cores: 1, read: 1ms}
-run: {duration: 90s, warm_up: 60s, replications: 1}
-timeline: [{at: 50s, slow: db, speed: 2%}]
-expect: [error_rate(get) < 0.5%]
-"""
-# Each server hears every broadcast, so the whole fleet is 120% busy, and that of a quarter of the users 30%.
-BROADCASTS = """
-components:
-  users: {kind: clients, arrivals: {poisson: 400/s}, calls: sockets.broadcast, users: 80}
-  sockets: {kind: push_service, replicas: 8, cores: 1, users: 80, connected: 80, deliver: users.deliver, hear: 3ms}
-run: {duration: 5s, replications: 1}
-expect: [utilisation(sockets) < 80%]
-"""
-# Two thirds of the load meet a limit of 30/s. Its small burst lets it pass only 90% of that.
-LIMITED = """
-components:
-  users: {kind: clients, arrivals: {poisson: 60/s}, calls: api.view}
-  bots: {kind: clients, arrivals: {poisson: 120/s}, calls: gate.export}
-  gate: {kind: limiter, limit: 30, burst: 5, to: [api.export]}
-  api: {kind: service, cores: 2, on: {view: [{work: 10ms}], export: [{work: 10ms}]}}
-run: {duration: 40s, warm_up: 2s}
-expect: [p99(view) < 80ms]
-"""
 # Arithmetic knows none of the work of web and db. After 4 min, db is full at 67/s, and p99 is about 345 ms at 60/s.
 TWO_TURNS = """
 components:
@@ -149,52 +120,6 @@ class Formulas(Case):
 
     def test_work_that_grows_with_the_clock_is_followed(self):  # after 250 s, it fills the core
         self.assertEqual(self.later_phase("web.on.get=[{work: now / 5000}]")["phase"], "own_algorithm")
-
-
-class OtherStates(Case):
-    def test_a_cache_that_evicts_nothing_fills_up(self):  # 20/s x 10 kB fill 40 MB in about 200 s
-        parts = ("web.on.get=[{call: cache.put, bytes: 10kB}]", "users.key={uniform: {low: 0, high: 1000M}}",
-                 "components.cache={like: redis, memory: 40MB, maxmemory-policy: noeviction}")
-        self.assertIn("cache evicts nothing, so it refuses writes after 3", self.napkin(3, "check", WEB, *parts))
-        self.napkin(0, "check", WEB, *parts, "cache.ttl=1min")
-
-    def test_a_plan_names_the_later_miss_of_a_cold_start(self):
-        self.napkin(3, "check", EXPIRING)
-        self.assertIn("Some time after a cold start, the system misses", self.napkin(0, "plan --fix", EXPIRING))
-
-    def test_a_later_miss_does_not_blame_the_busiest_part(self):  # the jobs at db make the requests fail
-        job = ("components.cron={kind: clients, arrivals: {every: 100s}, calls: db.job, timeout: 1h}",
-               "components.db={kind: service, cores: 1, on: {get: [{work: 1ms}], job: [{work: 3s}]}}",
-               "web.on.get=[{work: 20ms}, {call: db.get}]")
-        answer = self.napkin(None, "plan --max load", WEB, *job)
-        self.assertIn("but not for long", answer)
-        self.assertNotIn("The bottleneck is web", answer)
-        self.assertIn("The load also changes how often cron calls", answer)
-
-    def test_a_slice_does_not_pass_for_an_overloaded_system(self):
-        self.napkin(1, "check", BROADCASTS)
-        self.assertIn("only the whole system is overloaded", self.napkin(3, "check --slice 1/4", BROADCASTS))
-        self.napkin(0, "check --slice 1/4", BROADCASTS, "sockets.hear=1ms")
-
-    def test_the_largest_load_leaves_room_at_a_limiter(self):
-        load = re.search(r"carries (\S+)/s", self.napkin(1, "plan --max load", LIMITED))[1]
-        self.assertAlmostEqual(float(load), 0.93 * 45, delta=1.5)
-        self.napkin(0, f"check --load {load}/s", LIMITED)
-
-
-class Sentences(Case):
-    def test_only_a_dead_process_refuses_connections(self):
-        idle = ("components.idle={kind: service, on: {get: [{work: 1ms}]}}",
-                "web.on.get=[{branch: [{when: now < 5s, steps: [{call: idle.get}]}]}]")
-        for fails, sentence in ("false", "It refused connections, and caused no"), ("true", "died. It caused no"):
-            fault = f"timeline=[{{at: 10s, kill: idle, power_fails: {fails}}}]"
-            self.assertIn(sentence, self.napkin(0, "run", WEB, *idle, fault))
-
-    def test_a_fine_limit_has_its_digits(self):
-        failing = "web.on.get=[{branch: [{when: now > 5s and now < 5.001s, steps: [{fail: unavailable}]}]}]"
-        answer = self.napkin(1, "check", WEB, failing, "users.arrivals={constant: 1k/s}", "run.warm_up=0s",
-                             "web.cores=2", "expect=[error_rate(get) < 0.002%]")
-        self.assertIn("0.0033% of get requests fail; the limit is 0.002%", answer)
 
 
 unittest.main()

@@ -1,4 +1,4 @@
-"""faults_and_ranges.py NAPKIN: what `check` and `run` say about faults, ranges and stopped runs of small known systems."""
+"""faults_and_ranges.py NAPKIN: what `check` and `run` say about faults, ranges and stopped runs of known systems."""
 
 import json
 import pathlib

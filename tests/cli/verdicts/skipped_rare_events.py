@@ -1,4 +1,4 @@
-"""skipped_rare_events.py NAPKIN [TEST...]: skipped time hides no rare event, and a known event costs only its own time."""
+"""skipped_rare_events.py NAPKIN [TEST...]: skipped time hides no rare event; a known one costs only its own time."""
 
 import json
 import unittest

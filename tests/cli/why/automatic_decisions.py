@@ -1,4 +1,4 @@
-"""automatic_decisions.py NAPKIN [CASE...]: a cause names the decision that did the harm, and its keys are the first remedies.
+"""automatic_decisions.py NAPKIN [CASE...]: a cause names the decision that did the harm; its keys lead the remedies.
 
 `run` prints only the advice that arithmetic proves. The loads are small, because `why` makes dozens of runs.
 """

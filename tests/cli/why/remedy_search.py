@@ -1,4 +1,4 @@
-"""remedy_search.py NAPKIN: why and plan --fix try what the user wrote, mend several flaws, and compare in their causes."""
+"""remedy_search.py NAPKIN: why and plan --fix try what the user wrote, mend several flaws, and agree on causes."""
 
 import json
 import os
