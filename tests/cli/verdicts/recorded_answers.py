@@ -1,7 +1,8 @@
 """Each command gives its recorded answer for the designs in small_designs/, and needs less than a fifth more events.
 
 The record is small_designs/answers.csv, and `scripts/renew answers` rewrites it. It has the exit status, the events
-and the deciding fields of the JSON. The events are empty if the JSON has none. NAPKIN_SAMPLE leaves out the slow searches.
+and the deciding fields of the JSON. The events are empty if the JSON has none.
+NAPKIN_SAMPLE leaves out the slow searches.
 """
 
 import argparse
