@@ -15,6 +15,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
 #include "sim/compile/hints/correction_rules.h"
 
 namespace napkin::cli {
@@ -113,11 +114,13 @@ std::string unexpected(const Program& program,
   }
   if (command != nullptr) {
     return "one argument too many: " + quote(argument) +
-           (name == argument ? "" : "; to change a value, write --set " + printable(argument));
+           (name == argument
+                ? ""
+                : "; to change a value, write --set " + printable(shell_word(argument)));
   }
   if (argument.ends_with(".yaml") || argument.ends_with(".yml")) {
     return quote(argument) + " is a scenario, not a command; to simulate it: napkin run " +
-           printable(argument);
+           printable(shell_word(argument));
   }
   return unknown("command", argument, names_of(program.commands));
 }

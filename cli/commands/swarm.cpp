@@ -195,7 +195,7 @@ std::string shrink_failure(const Search& search,
              failure.seed,
              smallest.events,
              smallest.events_before,
-             printable(path.string()));
+             printable(shell_word(path.string())));
   return path.string();
 }
 

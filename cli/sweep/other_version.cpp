@@ -15,6 +15,7 @@
 #include "reports/files/atomic_file.h"
 #include "sim/base/parallel.h"
 #include "sim/base/printable.h"
+#include "sim/base/shell_word.h"
 
 namespace napkin::cli {
 
@@ -121,7 +122,7 @@ std::optional<SweepLines> adopt_other_version(const std::filesystem::path& folde
         file,
         "another version of napkin wrote this sweep, with another grid. The old points are kept, "
         "and napkin merge reads them. To continue in a new folder, use --out " +
-            unused_name(folder));
+            shell_word(unused_name(folder)));
   }
   fmt::print(stderr,
              "napkin: another version began this sweep; checking its {} points\n",

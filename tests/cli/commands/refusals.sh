@@ -21,6 +21,8 @@ refused 'did you mean run?' runn "$file"
 refused 'did you mean --seed?' run "$file" --sead=4
 refused 'did you mean --quiet?' run "$file" --quite
 refused 'one argument too many: "more"' run "$file" more
+refused "napkin run 'my shop.yaml'" 'my shop.yaml'
+refused "write --set 'name=My shop'" run "$file" 'name=My shop'
 refused 'file is required' run
 refused 'a whole number from 0' run "$file" --seed=-1
 refused 'a whole number from 0' run "$file" --seed=1e3
