@@ -20,7 +20,7 @@ endfunction()
 set(from "${NAPKIN_BROWSER_SOURCES}")
 file(GLOB yaml "${from}/yaml-cpp/src/*.cpp")
 file(GLOB zlib "${from}/zlib/*.c")
-list(FILTER zlib EXCLUDE REGEX "/gz")
+list(FILTER zlib EXCLUDE REGEX "/gz[^/]*$")
 napkin_add_package(yaml-cpp::yaml-cpp "${from}/yaml-cpp/include" ${yaml})
 napkin_add_package(ZLIB::ZLIB "${from}/zlib" ${zlib})
 napkin_add_package(OpenSSL::Crypto "${from}/libmd/include"

@@ -10,5 +10,5 @@ endforeach()
 set(CMAKE_C_COMPILER clang-19)
 set(CMAKE_CXX_COMPILER clang++-19)
 # The headers in this folder replace those that Debian's C++ library lacks.
-string(APPEND CMAKE_CXX_FLAGS_INIT " -isystem ${CMAKE_CURRENT_LIST_DIR}/system")
+string(APPEND CMAKE_CXX_FLAGS_INIT " -isystem \"${CMAKE_CURRENT_LIST_DIR}/system\"")
 set(CMAKE_PREFIX_PATH /usr)  # header-only packages

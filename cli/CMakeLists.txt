@@ -1,5 +1,5 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
-list(FILTER sources EXCLUDE REGEX "/mpi/")
+list(FILTER sources EXCLUDE REGEX "/cli/mpi/[^/]+$")
 if(sources)
   if(NAPKIN_BROWSER)
     return()

@@ -30,5 +30,8 @@ file(WRITE "${output}.new" "${text}\n")
 file(COPY_FILE "${output}.new" "${output}" ONLY_IF_DIFFERENT)
 
 # Uses a depfile, because a removed source must not stop the build.
-list(JOIN read " " text)
-file(WRITE "${output}.d" "${output}: ${text}\n")
+set(rule "${output}:" ${read})
+list(TRANSFORM rule REPLACE "[ #]" "\\\\\\0")
+list(TRANSFORM rule REPLACE "[$]" "$$")
+list(JOIN rule " " text)
+file(WRITE "${output}.d" "${text}\n")

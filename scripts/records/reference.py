@@ -41,7 +41,7 @@ def library_only() -> str:
         run("cmake", "-D", f"source={ROOT}", "-D", f"output={found}", "-P", "scripts/cmake/program_algorithms.cmake")
         reached = found.with_suffix(".txt.d").read_text(encoding="utf-8")
     headers = sorted((ROOT / "models/algorithms").glob("*/*.h"))
-    unused = [header for header in headers if str(header) not in reached]
+    unused = [header for header in headers if f"/{header.relative_to(ROOT)}" not in reached]
     text = (f"No scenario can run these {len(unused)} of the {len(headers)} headers of the "
             "[algorithm library](../library.md).\nThe library contains and tests them; the program does not.\n\n"
             "| folder | headers |\n|---|---|\n")

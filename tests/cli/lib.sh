@@ -23,8 +23,13 @@ edit() { sed "$2" "$1" >"$scratch/edited" && cat "$scratch/edited" >"$1" && rm "
 signal_after() { "$python" "$signaller" "$@"; }
 
 ends() {
-  local wanted=$1 status
+  local wanted=$1 status word
   shift
+  # napkin never breaks a path, so the width of its output would depend on the place of this folder.
+  for word in "$@"; do
+    [[ $word != "$scratch"/* && $word != "${source:-$scratch}"/* ]] ||
+      fail "expected a relative path, found $word; link to its folder with ln -s"
+  done
   "$napkin" "$@" >out 2>err
   status=$?
   [ $status -eq "$wanted" ] || fail "napkin $*: status $status, not $wanted: $(cat out err)"

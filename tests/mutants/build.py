@@ -46,14 +46,15 @@ class Build:
             change.number = number
         self.compile(objects)
         link = re.sub(r"^: && | && :$", "", self.link_line)
-        further = [self.compile_switch()]
+        further = [shlex.quote(self.compile_switch())]
         for target in objects:
-            changed = str(self.output(target))
+            changed = shlex.quote(str(self.output(target)))
             if f" {target} " in link:
                 link = link.replace(f" {target} ", f" {changed} ")
             else:
                 further.append(changed)  # instead of the member of an archive
-        link = re.sub(r" -o \S+", f" -o {self.program} {' '.join(further)}", link, count=1)
+        output = f" -o {shlex.quote(str(self.program))} {' '.join(further)}"
+        link = re.sub(r" -o \S+", lambda _: output, link, count=1)
         subprocess.run(link, shell=True, cwd=self.ninja, check=True)
 
     def changes_in(self, file, options, within):
@@ -98,7 +99,7 @@ class Build:
             self.write_sources()
             with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
                 errors = "".join(pool.map(self.errors_in, targets))
-            wrong = set(re.findall(r"(?m)^(\S+?):(\d+):\d+: ", errors))
+            wrong = set(re.findall(r"(?m)^(\S.*?):(\d+):\d+: ", errors))
             count = sum(map(len, self.changes.values()))
             for file, found in self.changes.items():
                 name = str(self.root / file)

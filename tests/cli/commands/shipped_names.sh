@@ -4,6 +4,7 @@ napkin=$1 source=$2
 # shellcheck source=tests/cli/lib.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/../lib.sh"
 cd "$scratch" || exit 1
+ln -s "$source/scenarios" examples
 
 short=(--set run.duration=2s --set run.warm_up=0s --set 'timeline=[]' --set 'expect=[]' --set 'claims=[]')
 fingerprint() {
@@ -14,7 +15,7 @@ fingerprint() {
 # One scenario extends a file, one imports a file, and one reads a table.
 for name in first/failover language/parts language/replay; do
   ends 0 init "${name#*/}" --from "$name"
-  original=$(fingerprint "$source/scenarios/$name.yaml") || exit 1
+  original=$(fingerprint "examples/$name.yaml") || exit 1
   for other in "$name" "scenarios/$name.yaml" "${name#*/}.yaml"; do
     [ "$(fingerprint "$other")" = "$original" ] || fail "$other differs from the file of $name"
   done

@@ -81,7 +81,7 @@ for path in files:
     scenario = yaml.load(text, Core)
     for error in validator.iter_errors(scenario):
         fail(f"{path}: {list(error.absolute_path)}: {error.message[:200]}")
-    if "help" not in path.parts or "extends" in scenario:
+    if not path.is_relative_to(source / "scenarios/help") or "extends" in scenario:
         continue  # the examples of the help have every section, and are small
     for mutant in itertools.islice(misspelt(scenario), 0, None, SAMPLE_STEP):
         mutants += 1

@@ -2,12 +2,13 @@
 napkin=$1 source=$2
 . "${0%/*}/../lib.sh"
 cd "$scratch" || exit 1
+ln -s "$source/scenarios" examples
 
 # expects SCENARIO PATTERN...: lines of its estimate, with any number of spaces.
 expects() {
   local scenario=$1 pattern
   shift
-  ends 0 estimate "$source/scenarios/estimates/$scenario.yaml" -v
+  ends 0 estimate "examples/estimates/$scenario.yaml" -v
   tr -s ' ' <out >squeezed
   for pattern in "$@"; do
     grep -q -- "$pattern" squeezed || fail "no line '$pattern' in the estimate of $scenario: $(cat out)"
@@ -65,7 +66,7 @@ grep -q 'Without a price: own' squeezed || fail "the price of own is not missing
 
 ends 0 estimate shop.yaml --json
 grep -q '"name": "busy"' out || fail "--json has no load"
-ends 0 estimate "$source/scenarios/queueing/closed.yaml"
+ends 0 estimate examples/queueing/closed.yaml
 tr '\n' ' ' <out | tr -s ' ' | grep -q 'wait for replies before they send more' || fail "a closed loop has no note"
 cat >merged.yaml <<'YAML'
 napkin: 1

@@ -2,6 +2,7 @@
 napkin=$1 source=$2
 . "${0%/*}/../lib.sh"
 cd "$scratch" || fail "there is no folder"
+ln -s "$source/scenarios" examples
 
 says() { grep -qF -e "$1" "${2-out}" || fail "it does not say '$1': $(cat out err)"; }
 
@@ -41,12 +42,12 @@ edit shop.yaml '/^timeline/d; s/replicas: 3, replication: async/rows: 100, backu
 ends 0 swarm shop.yaml --seeds 10 --set 'timeline=[{at: 2500ms, do: db.restore}]' && says 'Missed even without faults'
 # Too many calls of these histories overlap, so their only seed proves nothing.
 for example in registry counters; do
-  ends 3 swarm "$source/scenarios/help/$example.yaml" --seeds 1 --seed 900000 --quiet && says '    violations('
+  ends 3 swarm "examples/help/$example.yaml" --seeds 1 --seed 900000 --quiet && says '    violations('
 done
 for example in limits record groups; do
-  ends 0 swarm "$source/scenarios/help/$example.yaml" --seeds 1 --seed 900000 --quiet
+  ends 0 swarm "examples/help/$example.yaml" --seeds 1 --seed 900000 --quiet
 done
-ends 0 swarm "$source/scenarios/help/group.yaml" --seeds 20 --seed 900000 --quiet
+ends 0 swarm examples/help/group.yaml --seeds 20 --seed 900000 --quiet
 
 # A replica needs a copy of 100 GB that outlasts the run. That is neither a broken promise nor an overload.
 cat >large.yaml <<'YAML'
@@ -72,6 +73,7 @@ components:
   db: {kind: sql, like: postgresql, rows: 100}
 run: {seed: 1, duration: 10s}
 YAML
-ends 1 swarm storm.yaml --recovery --seeds 100 --quiet && says 'Reason: web[0] stays overloaded'
-ends 1 run results/swarm/storm-*.yaml --quiet
+ends 1 swarm storm.yaml --recovery --seeds 100 --out 'my finds' --quiet && says 'Reason: web[0] stays overloaded'
+says "napkin check 'my finds/storm-"
+ends 1 run 'my finds'/storm-*.yaml --quiet
 ends 0 swarm storm.yaml --recovery --seeds 20 --set users.retry.retries=0 --quiet && says 'The system recovered'

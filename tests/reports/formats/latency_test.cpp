@@ -17,6 +17,7 @@
 
 #include "reports/files/format_registry.h"
 #include "reports/files/histogram_log.h"
+#include "sim/base/shell_word.h"
 #include "tests/reports/example_result.h"
 
 namespace napkin::reports {
@@ -254,8 +255,8 @@ class OriginalLibrary : public testing::Test {
     std::ofstream(folder_ / "in.hlog") << log;
     const std::string command = std::string("LC_ALL=C java -Duser.language=en -cp ") + kJar +
                                 " org.HdrHistogram.HistogramLogProcessor -i " +
-                                (folder_ / "in.hlog").string() + " -tag " + tag + " -o " +
-                                base.string() + " > /dev/null";
+                                shell_word((folder_ / "in.hlog").string()) + " -tag " + tag +
+                                " -o " + shell_word(base.string()) + " > /dev/null";
     EXPECT_EQ(std::system(command.c_str()), 0) << command;
     std::ifstream stream(base.string() + ".hgrm");
     return lines_of({std::istreambuf_iterator<char>(stream), {}});

@@ -12,6 +12,7 @@
 #include <gtest/gtest.h>
 
 #include "reports/files/format_registry.h"
+#include "sim/base/shell_word.h"
 #include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
 #include "tests/source_folder.h"
@@ -119,16 +120,17 @@ TEST(MetricsText, CarriesAnyText) {
 
 TEST(MetricsText, IsReadByPrometheus) {
   // .ci/run unpacks promtool to build/tools.
-  const std::string path = "PATH=\"$PATH\":'" + (source_folder() / "build/tools").string() + "'; ";
+  const std::string path =
+      "PATH=\"$PATH\":" + shell_word((source_folder() / "build/tools").string()) + "; ";
   if (std::system((path + "test -x \"$(command -v promtool)\"").c_str()) != 0) {
     GTEST_SKIP() << "\nskipped for lack of promtool";
   }
   std::string pattern = testing::TempDir() + "napkin-metrics-XXXXXX";
   const std::filesystem::path folder = ::mkdtemp(pattern.data());
   std::ofstream(folder / "metrics.txt") << metrics(example_result());
-  const std::string command = path + "promtool tsdb create-blocks-from openmetrics " +
-                              (folder / "metrics.txt").string() + " " + (folder / "data").string() +
-                              " > " + (folder / "log").string() + " 2>&1";
+  const std::string command =
+      path + "cd " + shell_word(folder.string()) +
+      " && promtool tsdb create-blocks-from openmetrics metrics.txt data > log 2>&1";
   EXPECT_EQ(std::system(command.c_str()), 0) << command;
   EXPECT_TRUE(std::filesystem::exists(folder / "data"));
   std::filesystem::remove_all(folder);

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "sim/base/shell_word.h"
 #include "tests/source_folder.h"
 
 namespace napkin::components {
@@ -86,24 +87,27 @@ class Walk {
 
   /// One compilation of the extensions and their tests, into a library that this program can load.
   [[nodiscard]] int compile() const {
-    const std::string command =
-        std::string(NAPKIN_COMPILER) +
-        " -std=c++23 -shared -fPIC -Wall -Wextra -Werror -DNAPKIN_SCENARIO='\"" +
-        (folder_ / "scenarios/examples/coin.yaml").string() + "\"' -I'" + source_folder().string() +
-        "' '" + (folder_ / "walk.cpp").string() + "' -o '" + (folder_ / "coin.so").string() + "'";
-    return std::system(command.c_str());
+    const std::string scenario = (folder_ / "scenarios/examples/coin.yaml").string();
+    return run_in_folder(shell_word(NAPKIN_COMPILER) +
+                         " -std=c++23 -shared -fPIC -Wall -Wextra -Werror " +
+                         shell_word("-DNAPKIN_SCENARIO=\"" + scenario + "\"") + " -I" +
+                         shell_word(source_folder().string()) + " walk.cpp -o coin.so");
   }
 
   /// This program with the library loaded. The linker would have put the same objects into one
   /// file.
   [[nodiscard]] int run_tests() const {
-    const std::string command = "LD_PRELOAD='" + (folder_ / "coin.so").string() + "' '" +
-                                fs::read_symlink("/proc/self/exe").string() +
-                                "' --gtest_filter='Coin*:Reboot*:FillFirst*' --gtest_brief=1";
-    return std::system(command.c_str());
+    // LD_PRELOAD cannot have a path with a space.
+    return run_in_folder("LD_PRELOAD=./coin.so " +
+                         shell_word(fs::read_symlink("/proc/self/exe").string()) +
+                         " --gtest_filter='Coin*:Reboot*:FillFirst*' --gtest_brief=1");
   }
 
  private:
+  [[nodiscard]] int run_in_folder(const std::string& command) const {
+    return std::system(("cd " + shell_word(folder_.string()) + " && " + command).c_str());
+  }
+
   fs::path folder_;
 };
 
