@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <ctime>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -155,13 +156,35 @@ TEST(Hostile, EveryFileEndsSoonAndWithinBounds) {
   }
 }
 
-TEST(Hostile, NothingOfAMistakenFileIsLost) {
-  // Invalid YAML, or a file that exceeds a limit, never becomes a scenario without a diagnostic.
+TEST(Hostile, AMistakenFileIsRefusedWithItsReason) {
+  const std::map<std::string, std::string> reasons = {
+      {"deep block maps", "more than 32 levels deep"},
+      {"alias bomb", "the aliases (*) make the scenario too large"},
+      {"too many keys", "more than 1024 keys in one map"},
+      {"same key again and again", "duplicate key"},
+      {"90,000 items in a flow list", "a scenario is a map of keys"},
+      {"90,000 items in a block list", "a scenario is a map of keys"},
+      {"pairs up to the limit", "a closing bracket without an opening one"},
+      {"a scalar of a mebibyte", "at most 4096 bytes"},
+      {"a plain scalar of a mebibyte", "at most 4096 bytes"},
+      {"a key of a mebibyte", "unexpected"},
+      {"a folded scalar of a mebibyte", "at most 4096 bytes"},
+      {"more than a mebibyte", "at most 1048576 bytes"},
+      {"UTF-16", "UTF-8"},
+      {"UTF-32", "UTF-8"},
+      {"NUL first", "control character"},
+      {"only a byte order mark", "the scenario is empty"},
+      {"recursive anchor", "cannot be inside the value that it repeats"},
+      {"recursive key", "cannot be inside the value that it repeats"},
+      {"anchor redefined", "a scenario is a map of keys"},
+      {"tag handle", "tags (!) are not supported"},
+      {"binary", "control character"}};
   for (const auto& [name, text] : structures()) {
     Diagnostics diagnostics;
     const ScenarioTree tree =
         load_scenario(std::make_shared<Source>(Source{name, text}), {}, diagnostics);
-    EXPECT_TRUE(!diagnostics.empty() || tree.root) << name;
+    EXPECT_THAT(render(diagnostics), testing::HasSubstr(reasons.at(name))) << name;
+    EXPECT_FALSE(static_cast<bool>(tree.root)) << name;
   }
 }
 

@@ -189,9 +189,10 @@ TEST(RedisSlots, GivesTheSlotsOfTheSpecification) {
   for (const CsvRow& row : rows) {
     EXPECT_EQ(redis_slot(row.at(1)), std::stoul(row.at(3))) << row.at(1);
   }
-  EXPECT_EQ(redis_slot("foo{}{bar}"), redis_slot("foo{}{bar}"));
+  // Python's binascii.crc_hqx(key, 0) % 16384 gives these slots for the whole keys.
+  EXPECT_EQ(redis_slot("foo{}{bar}"), 8363U);
   EXPECT_NE(redis_slot("foo{}{bar}"), redis_slot("bar")) << "an empty tag hashes the whole key";
-  EXPECT_EQ(redis_slot("foo{bar"), redis_slot("foo{bar"));
+  EXPECT_EQ(redis_slot("foo{bar"), 15278U);
   EXPECT_NE(redis_slot("foo{bar"), redis_slot("bar"));
 }
 
