@@ -7,7 +7,8 @@ import sys
 from pathlib import Path
 
 napkin, source = sys.argv[1], Path(sys.argv[2])
-pages = [*source.glob("*.md"), *source.glob("docs/**/*.md"), *source.glob("scenarios/**/*.md")]
+pages = [*source.glob("*.md"), *source.glob("docs/**/*.md"), *source.glob("scenarios/**/*.md"),
+         source / "tests/README.md"]
 faults = []
 
 
