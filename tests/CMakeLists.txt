@@ -112,7 +112,6 @@ napkin_add_tests(import_tests import ${napkin_parts}
 add_subdirectory(coverage)
 napkin_add_tests(coverage_tests coverage napkin_coverage_experiment napkin_sim yaml-cpp::yaml-cpp)
 
-napkin_add_tests(compatibility_tests compatibility napkin_algorithms)
 add_subdirectory(compatibility)
 
 add_subdirectory(cli)
