@@ -31,8 +31,6 @@ interface Figure {
   value: number;
   formula: string;
   bound?: string | null;
-  /** Only the panel has it. */
-  isAside?: boolean;
 }
 
 const ARITHMETIC_SECONDS_MAX = 30;
@@ -78,7 +76,7 @@ export class Figures {
 
   /** The busiest resource of some parts, the bytes of all their copies, and their price for a month. */
   of(parts: Part[]): {busy?: number, stored: string, price: string} {
-    const [loads, ...sums] = [this.loads.filter(({isAside}) => !isAside), this.stored, this.bill.items]
+    const [loads, ...sums] = [this.loads, this.stored, this.bill.items]
       .map(figures => figures.filter(({part}) => parts.some(({id}) => id === part)).map(({value}) => value));
     const [bytes, amount] = sums.map(values => values.reduce((sum, value) => sum + value, 0));
     return {busy: loads.length > 0 ? Math.max(...loads) : undefined, stored: bytes ? withUnit(bytes, 'B') : '',
@@ -145,14 +143,12 @@ export class Figures {
     const {lines, bill} = JSON.parse(outcome.output) as Estimate;
     // The judge scales the load of a small run, and that arithmetic tells a candidate nothing about the design.
     const isJudged = (line: Line) => Boolean(question.real) && line.name === 'busy';
-    // The judge limits whole resources. A line about some of their servers has no resource.
-    const isAside = (line: Line) => isJudged(line) && line.resource === null;
     const formulaOf = (line: Line) => labelOf(line)
-      + (isJudged(line) ? ` at the real peak${isAside(line) ? ', which is not judged' : ''}` : `: ${line.formula}`);
+      + (isJudged(line) ? ' at the real peak' : `: ${line.formula}`);
     [this.loads, this.stored] = ['busy', 'stored'].map(wanted =>
       lines.filter(({name, value}) => name === wanted && value).map(line =>
         ({part: this.partOf(line.component, line.resource), value: line.value!, formula: formulaOf(line),
-          bound: line.bound, isAside: isAside(line)})));
+          bound: line.bound})));
     this.remark = this.loads.length === 0 ? ''
       : question.real ? "Loads are the judge's, at the peak." : 'Loads are lower bounds.';
     this.isPending = false;

@@ -90,7 +90,7 @@ int estimate_by_judge(const EstimateArguments& arguments,
   }
   const auto [sections, bill] = planning::estimate_answer({peak, fleet.plan}, verdict, prices);
   print_estimate(arguments, sections, bill);
-  return kMet;
+  return verdict.rounds.front().loads.empty() ? kStopped : kMet;
 }
 
 /// The figures of the whole system, beside those of a slice.
@@ -154,7 +154,7 @@ Command estimate_command() {
                       "The workload of the scenario gives rates, bandwidth and storage. Its\n"
                       "components give the load, the first limit and the machines. A design\n"
                       "for a question gets the figures of its judge, from a few short runs.\n"
-                      "If a budget stops them, it gets those of the arithmetic."};
+                      "If a budget stops them, it gets those of the arithmetic, and status 4."};
   add_scenario_options(command, arguments->scenario);
   command.add("--run", &arguments->run, "Also simulate, and show the measured values");
   command.add("--json", &arguments->json, "Print JSON instead of tables");

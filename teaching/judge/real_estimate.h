@@ -18,8 +18,8 @@ struct RealEstimate {
   Bill bill;
 };
 
-/// Arithmetic gives the figures that the judge lacks, for example because a budget has stopped its
-/// runs. Requires: `verdict` has only the round of the peak.
+/// Arithmetic gives the figures if a budget has stopped the runs. Requires: `verdict` has only the
+/// round of the peak.
 [[nodiscard]] RealEstimate estimate_answer(const AnswerPlans& plans,
                                            const DesignVerdict& verdict,
                                            const PriceBook& prices);
