@@ -24,6 +24,7 @@
 #include "sim/base/script_error.h"
 #include "sim/measure/assessment.h"
 #include "sim/model/system_model.h"
+#include "sim/spec/evidence_keys.h"
 #include "teaching/lessons/lesson_task.h"
 
 namespace napkin::cli {
@@ -229,9 +230,6 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     }
     LoadedScenario loaded = load(scenario);
     const std::optional<Lesson> lesson = check_lesson_changes(loaded.plan.root);
-    if (lesson) {
-      migrate_objectives(*lesson, loaded.plan.expectations);
-    }
     std::span<const Case> rows = loaded.plan.cases;
     const bool is_thorough = arguments.is_thorough() && (!lesson || !rows.empty());
     const bool tries_ranges = is_thorough && rows.empty() && !loaded.tree.ranges.empty() &&

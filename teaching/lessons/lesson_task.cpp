@@ -77,12 +77,6 @@ bool is_same_scalar(const Node& one, const Node& other) {
          (first && second && first->kind == second->kind && first->value == second->value);
 }
 
-/// "length(orders, end) < 100" for "length(orders) < 100".
-std::string at_the_end(std::string_view objective) {
-  const std::string_view measure = take_until(objective, ")");
-  return fmt::format("{}, end){}", measure, objective);
-}
-
 /// A line of the list of allowed changes.
 struct AllowedChange {
   std::vector<std::string> paths;  // each with everything below it
@@ -167,8 +161,7 @@ class TaskGuard {
 
   /// `place` is that of the key, or of the map that lacks it.
   void compare(const std::string& path, const Node& given, const Node& own, const Mark& place) {
-    if (is_allowed(path, given, own) || is_same_scalar(given, own) ||
-        given.text() == at_the_end(own.text())) {
+    if (is_allowed(path, given, own) || is_same_scalar(given, own)) {
       return;
     }
     if (given.is_map() && own.is_map()) {
@@ -276,14 +269,6 @@ std::optional<Lesson> check_lesson_changes(const Node& root) {
   }
   diagnostics.throw_if_any();
   return *lesson;
-}
-
-void migrate_objectives(const Lesson& lesson, std::vector<Expectation>& objectives) {
-  for (Expectation& objective : objectives) {
-    if (scenario_of(lesson).find(at_the_end(objective.text)) != std::string_view::npos) {
-      objective.measure.at_end = true;
-    }
-  }
 }
 
 }  // namespace napkin::cli

@@ -6,9 +6,7 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 
-#include "sim/measure/expectation.h"
 #include "sim/yaml/node.h"
 #include "teaching/lessons/lesson.h"
 
@@ -17,9 +15,5 @@ namespace napkin::cli {
 /// The lesson that a scenario names; nothing if it names none. Throws ScenarioError for an unknown
 /// lesson, and for each change that the task does not allow. Requires a valid scenario.
 [[nodiscard]] std::optional<Lesson> check_lesson_changes(const Node& root);
-
-/// Copies of a lesson from napkin 0.2.0 write `length(orders)` for `length(orders, end)`. Gives
-/// such objectives the meaning that the lesson has.
-void migrate_objectives(const Lesson& lesson, std::vector<Expectation>& objectives);
 
 }  // namespace napkin::cli

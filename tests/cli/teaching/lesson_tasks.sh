@@ -84,7 +84,7 @@ solves caches cache.policy=s3_fifo
 solves retries rows.queue=50
 solves replication rows.replication=raft rows.replicas=3
 solves resharding shard_by=rendezvous
-solves between workers.cores=13 'expect[0]=length(orders) < 100'  # as copies of earlier releases have it
+refused 'length(orders, end) < 100' between workers.cores=13 'expect[0]=length(orders) < 100'
 solves between workers.cores=1 workers.replicas=10 'components.more={kind: controller, every: 5s, watch: length(orders),
   keep: 100, change: workers.replicas, from: 10, to: 13}'
 solves sockets broadcast=false inbox_first=1 sockets.ping.every=never sockets.replicas=4
