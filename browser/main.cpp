@@ -1,7 +1,6 @@
 // napkin as a WebAssembly program. It has the commands of the native program. For napkin.html it
 // also prints its contents as JSON: `--page contents`, `--page topics`, `--page lesson NAME`,
-// `--page question QUESTION EDITION`, `--page estimate QUESTION INDEX TEXT EDITION`.
-#include <algorithm>
+// `--page question QUESTION`, `--page estimate QUESTION INDEX TEXT`.
 #include <cstdio>
 #include <cstdlib>
 #include <string>
@@ -62,12 +61,8 @@ Json interview_json(const Interview& interview) {
                       {"steps", collected(interview.steps, step_json)}};
 }
 
-questions::Question question_named(const std::string& name, int edition) {
-  return questions::read_question(questions::locate_question(name), edition);
-}
-
-int edition_in(const std::string& word) {
-  return std::clamp(parse_number<int>(word).value_or(1), 1, questions::kLatestEdition);
+questions::Question question_named(const std::string& name) {
+  return questions::read_question(questions::locate_question(name));
 }
 
 /// The page shows the statement beside the answer, so the answer needs no comment with it.
@@ -77,15 +72,15 @@ std::string start_of(const questions::Question& question, const std::string& nam
 }
 
 Json question_entry(const std::string& name) {
-  const questions::Question question = question_named(name, questions::kLatestEdition);
+  const questions::Question question = question_named(name);
   return Json::Object{{"name", name},
                       {"title", question.name},
                       {"about", question.about},
                       {"start", start_of(question, name)}};
 }
 
-Json question_json(const std::string& name, int edition) {
-  const questions::Question question = question_named(name, edition);
+Json question_json(const std::string& name) {
+  const questions::Question question = question_named(name);
   const auto row_json = [](const auto& row) { return named(row.first, row.second); };
   const auto list_json = [&row_json](const StatementList& list) -> Json {
     return Json::Object{{"heading", list.heading}, {"rows", collected(list.rows, row_json)}};
@@ -176,14 +171,14 @@ int print(const Json& json) {
 
 /// Throws ScenarioError if a question has a mistake.
 int answer_page(std::vector<std::string> words) {
-  words.resize(5);
+  words.resize(4);
   const std::string& request = words[0];
   const std::string& name = words[1];
   if (request == "question") {
-    return print(question_json(name, edition_in(words[2])));
+    return print(question_json(name));
   }
   if (request == "estimate") {
-    const questions::Question question = question_named(name, edition_in(words[4]));
+    const questions::Question question = question_named(name);
     const auto index = parse_number<std::size_t>(words[2]);
     return index && *index < question.estimates.size()
                ? print(estimate_json(question.estimates[*index], words[3]))

@@ -1,7 +1,7 @@
 // The boxes, arrows and operations of a scenario. They come from its text, so an unfinished design has them too.
 import {kindOfProduct, ownOperation, withOwnNames} from '../workplace/common_names.ts';
-import {questionIn} from '../workplace/editions.ts';
 import type {Files} from '../workplace/program.ts';
+import {questionIn} from '../workplace/question_keys.ts';
 import {valueAt} from '../workplace/schema.ts';
 import type {Path} from '../workplace/schema.ts';
 import {expanded, keysIn, textIn, valueOf} from './values.ts';

@@ -81,11 +81,6 @@ export class Desk {
     return typeof name === 'string' ? name : '';
   }
 
-  /** The edition of the question that the text asks for. */
-  get edition(): number {
-    return this.work.text.includes('edition') && childOf(dataOf(this.work.text), 'edition') === '2' ? 2 : 1;
-  }
-
   /** The name of the scenario in its folder: "failover.yaml". */
   get fileName(): string {
     return `${this.work.name.split('/').at(-1)}.yaml`;

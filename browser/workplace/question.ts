@@ -28,13 +28,13 @@ export class QuestionColumn {
   }
 
   private get wanted(): string {
-    return JSON.stringify([this.parts.desk.work.id, this.parts.desk.question, this.parts.desk.edition]);
+    return JSON.stringify([this.parts.desk.work.id, this.parts.desk.question]);
   }
 
   /** Runs `napkin --page` in the folder of the answer, where the file of a teacher's question is. */
   private ask(request: string, name: string, ...words: string[]) {
     const {desk, program} = this.parts;
-    return program.run({...desk.command([]), words: ['--page', request, name, ...words, String(desk.edition)]},
+    return program.run({...desk.command([]), words: ['--page', request, name, ...words]},
       {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
   }
 

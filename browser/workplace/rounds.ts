@@ -2,11 +2,11 @@
 import {currentView} from '../drawing/views.ts';
 import {button, html} from '../report/dom.ts';
 import type {JudgedRound, Judgement, Question} from './contents.ts';
-import {questionIn} from './editions.ts';
 import {settingEdit} from './edits.ts';
 import {STOPPED_BY_MISTAKE, verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
 import type {Outcome} from './program.ts';
+import {questionIn} from './question_keys.ts';
 import {Replay} from './replay.ts';
 import type {Moment} from './replay.ts';
 import {SIGNS} from './result.ts';
@@ -265,7 +265,7 @@ export class Rounds {
     const {desk, program} = this.parts;
     const {id, name, files} = desk.work;
     const answers = JSON.stringify(desk.question);
-    const bare = `napkin: 1\nanswers: ${answers}\nedition: ${desk.edition}\n`;
+    const bare = `napkin: 1\nanswers: ${answers}\n`;
     const outcome = await program.run(
       desk.command(['judge', desk.fileName, '--reference'], {[desk.fileName]: bare}, ''));
     if (!outcome || id !== desk.work.id) return;

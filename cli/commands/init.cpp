@@ -152,7 +152,7 @@ int init_answer(const InitArguments& arguments, const std::filesystem::path& fil
     return refuse("an answer starts from its question", "remove --from, --from-traces and --facts");
   }
   const std::filesystem::path path = questions::locate_question(arguments.question);
-  const questions::Question question = questions::read_question(path, questions::kLatestEdition);
+  const questions::Question question = questions::read_question(path);
   check_outputs({file.string()}, {path.string()});
   const std::string answers = question_seen_from(file.parent_path(), arguments.question);
   reports::write_output_file(file,

@@ -44,7 +44,6 @@ struct JudgeArguments {
   std::string question;
   std::string round;
   int hints = 0;
-  int edition = 0;
   bool reference = false;
   bool json = false;
   std::string csv;
@@ -84,7 +83,6 @@ int show_reference(JudgeOptions options) {
   options.answer = {.file = options.question->reference.string(), .settings = {}, .seed = {}};
   options.round = questions::kBudgetRound;
   options.hints = 0;
-  options.edition = options.question->edition;
   const planning::DesignVerdict verdict = judge_file(options).answer.verdict.value();
   const std::string text = text_of_answer(options.question->reference);
   for (std::string_view rest = text; !rest.empty();) {
@@ -103,12 +101,6 @@ void add_next_steps(const JudgeArguments& arguments,
   const auto open = std::ranges::find_if(
       verdict.rounds, [](const auto& round) { return round.verdict != Verdict::kMet; });
   const questions::Question& question = *verdict.question;
-  if (!question.real && question.edition == 1 && question.has_own_second_edition &&
-      arguments.edition == 0) {
-    findings.caveat(
-        "Edition 1 does not ask whether the design scales. For the size of the story, write "
-        "edition: 2 into the design, and state the real fleet.");
-  }
   for (const auto& [name, round] : question.rounds) {
     if (round.is_follow_up && is_passed && arguments.round.empty()) {
       findings.say(fmt::format("A follow-up: {} It has no budget. To judge it, add --round {}.",
@@ -119,7 +111,6 @@ void add_next_steps(const JudgeArguments& arguments,
   reports::Invocation asked = invocation_of(options.answer);
   asked.options +=
       (arguments.question.empty() ? "" : " --question " + shell_word(arguments.question)) +
-      (arguments.edition == 0 ? "" : fmt::format(" --edition {}", arguments.edition)) +
       (arguments.round.empty() ? "" : " --round " + shell_word(arguments.round));
   if (!is_passed && answer.hints < reports::hints_of(verdict, *open).size()) {
     findings.next(asked.command(
@@ -207,7 +198,6 @@ int judge_answers(const JudgeArguments& arguments) {
                        .round = arguments.round,
                        .how = arguments.how,
                        .force = arguments.folder.force,
-                       .edition = arguments.edition,
                        .hints = static_cast<std::size_t>(arguments.hints)};
   if (!arguments.question.empty()) {
     options.question = std::make_shared<const questions::Question>(
@@ -249,10 +239,6 @@ Command judge_command() {
               {.type = "QUESTION"});
   command.add(
       "--round", &arguments->round, "Judge only this round, and save its replay", {.type = "NAME"});
-  command.add("--edition",
-              &arguments->edition,
-              "Edition for all designs; 2 has all rounds",
-              {.type = "NUMBER", .range = {1, questions::kLatestEdition}});
   command.add("--hint",
               &arguments->hints,
               "Show hints for the first lost round (1)",

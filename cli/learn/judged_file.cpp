@@ -129,12 +129,8 @@ std::shared_ptr<const questions::Question> question_for(const JudgeOptions& opti
         "this file answers no question",
         "write answers: QUESTION; napkin check judges a scenario by its own objectives");
   }
-  const int edition =
-      options.edition > 0 ? options.edition : questions::edition_of(root, diagnostics);
   diagnostics.throw_if_any();
-  return question->edition == edition ? question
-                                      : std::make_shared<const questions::Question>(
-                                            questions::read_question(question->file, edition));
+  return question;
 }
 
 JudgedFile judge_file(const JudgeOptions& options) {

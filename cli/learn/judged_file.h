@@ -22,7 +22,6 @@ struct JudgeOptions {
   std::filesystem::path folder{};
   bool force = false;
   bool shows_progress = false;  ///< in one line of standard error
-  int edition = 0;              ///< instead of the answer's; 0: none
   std::size_t hints = 0;        ///< for the first round that is not passed
 };
 

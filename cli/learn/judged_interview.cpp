@@ -45,7 +45,7 @@ class JudgedInterview {
   JudgedInterview(const std::string& name, const BudgetArguments& budget)
       : name_(name),
         question_(std::make_shared<const questions::Question>(
-            questions::read_question(questions::locate_question(name), questions::kLatestEdition))),
+            questions::read_question(questions::locate_question(name)))),
         stem_(name.find('.') == std::string::npos
                   ? name
                   : std::filesystem::path(name).stem().string() + "_answer"),

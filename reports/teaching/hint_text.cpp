@@ -44,7 +44,7 @@ std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
   if (round.name != questions::kBudgetRound) {
     if (round.step) {
       // The hints of the question still count if they lead to a part that the design lacks.
-      return joined(hints_about(*round.step, *verdict.question),
+      return joined(hints_about(*round.step),
                     round.missing.empty() ? std::vector<std::string>() : round.hints);
     }
     if (std::vector<std::string> hints = hints_on_full_part(round); !hints.empty()) {

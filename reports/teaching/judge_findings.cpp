@@ -232,7 +232,7 @@ Json judge_json(const JudgedAnswer& answer) {
       {"cost", verdict.bill.without_price.empty() ? Json(verdict.bill.dollars * rate) : Json()},
       {"budget", verdict.question->budget * rate},
       {"par", par ? Json(*par * rate) : Json()},
-      {"edition", std::int64_t{verdict.question->edition}},
+      {"edition", std::int64_t{2}},
       {"grades",
        collected(grades_of(verdict),
                  [](const auto& grade) -> Json {
@@ -264,7 +264,7 @@ std::string class_text(std::span<const JudgedAnswer> answers, const SummaryOptio
     table.add_row(
         {{std::string(sign_of(verdict.verdict())), colour_of(to_string(verdict.verdict()))},
          {printable(answer.file)},
-         {printable(verdict.question->name) + (verdict.question->edition > 1 ? " (2)" : "")},
+         {printable(verdict.question->name)},
          {fmt::format("{} of {}", verdict.passed(), verdict.rounds.size())},
          {cost_text(verdict)},
          {fmt::format("{}", fmt::join(open_rounds(verdict), ", "))}});

@@ -23,7 +23,8 @@ constexpr StepWords kStepWords[] = {
     {kGivesUp,
      "{component} gives a message for {call} up after its attempts{line}, so accepted work is "
      "never done.",
-     "The attempts times retry_delay must outlast an outage{outage}"},
+     "The attempts times retry_delay must outlast an outage, which may last an hour. Or keep the "
+     "message in a further queue, with dead_letters."},
     {kIgnoredResult,
      "When {call} {event}, {operation} goes on as if the call had succeeded, because of "
      "{key}{line}.",
@@ -69,15 +70,11 @@ constexpr StepWords kStepWords[] = {
 
 }  // namespace
 
-std::vector<std::string> hints_about(const RiskyStep& step, const questions::Question& question) {
+std::vector<std::string> hints_about(const RiskyStep& step) {
   const StepWords& words = *find_in(kStepWords, step.risk, &StepWords::risk);
   const std::string operation = step.component + "." + step.operation;
   const std::string line = step.line == 0 ? "" : fmt::format(" (line {})", step.line);
   const std::string event = step.result.empty() ? "fails" : "ends with " + step.result;
-  const std::string outage = question.edition == 1
-                                 ? "."
-                                 : ", which may last an hour. Or keep the message in a further "
-                                   "queue, with dead_letters.";
   return collected(std::vector{words.harm, words.remedy}, [&](const char* text) {
     return fmt::format(fmt::runtime(text),
                        fmt::arg("component", step.component),
@@ -86,8 +83,7 @@ std::vector<std::string> hints_about(const RiskyStep& step, const questions::Que
                        fmt::arg("key", step.key),
                        fmt::arg("value", step.value),
                        fmt::arg("line", line),
-                       fmt::arg("event", event),
-                       fmt::arg("outage", outage));
+                       fmt::arg("event", event));
   });
 }
 

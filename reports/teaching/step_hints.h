@@ -8,7 +8,6 @@
 namespace napkin::reports {
 
 /// What the step does to a request, and then what to do instead.
-[[nodiscard]] std::vector<std::string> hints_about(const questions::RiskyStep& step,
-                                                   const questions::Question& question);
+[[nodiscard]] std::vector<std::string> hints_about(const questions::RiskyStep& step);
 
 }  // namespace napkin::reports

@@ -1,5 +1,5 @@
 napkin: 1
-extends: common/real_size.yaml
+extends: common/rounds.yaml
 name: Autocomplete
 about: Suggest the five most frequent searches for the letters that a user has typed.
 
@@ -37,7 +37,7 @@ kinds:
     defaults: {fail_over_after: 2s, acknowledge_timeout: 4.2s, fencing: true}
 at_least: {rebuild_every: 1s}
 
-params:
+params:                                             # the time in which the crowd goes on asking for its query
   times: 100
   logged: 3k                                        # the searches of the past
   popularity: {zipf: {n: 1M, s: 1}}
@@ -48,6 +48,7 @@ params:
   right: [failed(right_list) == 0]
   learned: [failed(new_query_shown) == 0]
   recovered: ["error_rate(type, after {back}) < 1%", "error_rate(submit, after {back}) < 5%"]
+  watch: 0s
 
 components:
   typists:                                          # few lists, so that a cache is warm; `real` gives its hit ratio
@@ -114,23 +115,33 @@ components:
     think_time: 1s
     key: {uniform: {low: 2G, high: 1000G}}
     calls: crowd.new_query_shown
-    timeout: "{patience + 4.5s}"
+    timeout: "{patience + watch + 4.5s}"
     holds: *queries
     on:
       new_query_shown:
-        - &if_news {branch: [{when: "{news} == 0", steps: [{return: ok}]}, {steps: []}]}
-        - &query {call: queries.whole, as: query}
-        - &letters {call: queries.prefix, value: 10, as: letters}
-        - &old_list {call: design.suggest, key: letters, ignore_failure: true}        # a cache now has the old list
-        - &searches {for_each: 100, at_once: 4, steps: [{call: design.search, key: query, retry: "{retry}"}]}
-        - &patience {wait: "{patience}"}
+        - {branch: [{when: "{news} == 0", steps: [{return: ok}]}, {steps: []}]}
+        - {call: queries.whole, as: query}
+        - {call: queries.prefix, value: 10, as: letters}
+        - {call: design.suggest, key: letters, ignore_failure: true}    # a cache now has the old list
+        - {for_each: 100, at_once: 4, steps: [{call: design.search, key: query, retry: "{retry}"}]}
+        - {wait: "{patience}"}
         - repeat: 5                                 # these reach several servers
           steps: &look
             - {call: design.suggest, key: letters, as: found, retry: "{retry}", not_found: [{fail: unavailable}]}
             - {set: {shown: 0}}
             - {for_each_of: found, steps: [{branch: [{when: item == query, steps: [{set: {shown: 1}}]}, {steps: []}]}]}
             - branch: [{when: shown == 1, steps: []}, {steps: [{fail: unavailable}]}]
+        - set: {until: "now + {watch}"}
+        - {repeat: 1000, while: now < until, steps: [{wait: 20ms}, {steps: *look}]}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   Each letter of each search asks for suggestions  | peak    | One trie, and no cache
+#   They are the five most frequent searches         | answers | Each request gets the same list
+#   Suggestions and searches are fast                | day     | Each request waits for further letters
+#   Some beginnings are far more popular than others | hot_key | Many shards, and no cache
+#   A new query is suggested after 6 s               | news    | The cache keeps a list for an hour
+#   And from then on                                 | news    | One request in a hundred gets last week's list
+#   It is not forgotten in a power cut               | power   | Each server has a trie in its memory
 rounds:
   answers:
     about: A request of right_list compares the suggestions with a count of all searches, and fails if they differ.
@@ -149,6 +160,7 @@ rounds:
     hints:
       - More shards do not help, because one shard has all queries with the same first letter.
       - A cache can answer these requests, even if it keeps a list for only a second.
+    teaches: [cache]
   parts: {params: &patient {news: 1, patience: 10s}, expect: &after_loss ["{recovered}", "{right}", "{learned}"]}
   zone: {params: *patient, expect: *after_loss}
   split: null
@@ -161,15 +173,50 @@ rounds:
   growth: null
   news:
     title: A new query
-    about: A request of new_query_shown searches 100 times for a new query, and fails unless it is suggested 6 s later.
-    params: {news: 1}
-    run: {duration: 11s}
+    about: >-
+      A request of new_query_shown searches 100 times for a new query. It fails unless the query is suggested 6 s later,
+      and in each reply of the next 4 s.
+    params: {news: 1, watch: 4s}
+    run: {duration: 15s}
     expect: ["{learned}", "{right}"]
     hints:
       - A request of new_query_shown fails if the suggestions lack a query, 6 s after 100 users have searched for it.
       - A search must reach the operation add of the tries. A sample of one in ten is enough.
       - The searches change the lists only when the trie is rebuilt, which by default happens once a week.
       - A cache then still has the old list. Its ttl and rebuild_every must together stay below 6 s.
+  away: {params: {news: 0}, expect: "{right}"}      # a tester takes the place of a checker
+
+checks:
+  no_reply:
+    of: [error_rate(type)]
+    rounds: [answers]
+    says: Users got errors instead of suggestions.
+    hints:
+      - Each request for suggestions must end with ok and a list. Find the step that fails.
+      - &pass_on "Pass the list on: {{call: tries.suggest, as: found}}, and then {{return: ok, value: found}}."
+  other_list:
+    of: [failed(right_list)]
+    rounds: [answers]
+    says: &wrong_list A reply was not the list of the most frequent queries for its letters.
+    hints:
+      - Each beginning has its own list, and the reply must contain the list for the key of its request.
+      - The kind suggestions has the operation suggest, which returns the list for the letters of its key.
+      - *pass_on
+  wrong_list: {of: [failed(right_list)], says: *wrong_list}
+  old_lists:
+    of: [failed(new_query_shown)]
+    rounds: [news]
+    says: &not_shown A query that many users had searched for was not suggested in time.
+    hints:
+      - A new query waits until the trie is rebuilt, by default once a week, and then until each cache drops its old list.
+      - A search must reach the operation add of the tries. A sample of one in ten is enough.
+      - The rebuild_every of the tries and the ttl of the caches must together stay below 6 s.
+  forgotten_searches:
+    of: [failed(new_query_shown)]
+    rounds: [power]
+    says: *not_shown
+    hints: [The structures that a service holds forget their searches in a power cut. A component keeps them on its disk.]
+  new_query: {of: [failed(new_query_shown)], says: *not_shown}
 
 budget: $5400
 par: $3900
@@ -181,68 +228,3 @@ wrap_up:
 
 start: autocomplete/start.yaml
 reference: autocomplete/real.yaml
-
-edition_2:
-  params: {watch: 0s}                               # the time in which the crowd goes on asking for its query
-  components:
-    crowd:
-      timeout: "{patience + watch + 4.5s}"
-      on:
-        new_query_shown:
-          - *if_news
-          - *query
-          - *letters
-          - *old_list
-          - *searches
-          - *patience
-          - {repeat: 5, steps: *look}
-          - set: {until: "now + {watch}"}
-          - {repeat: 1000, while: now < until, steps: [{wait: 20ms}, {steps: *look}]}
-  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-  #   Each letter of each search asks for suggestions  | peak    | One trie, and no cache
-  #   They are the five most frequent searches         | answers | Each request gets the same list
-  #   Suggestions and searches are fast                | day     | Each request waits for further letters
-  #   Some beginnings are far more popular than others | hot_key | Many shards, and no cache
-  #   A new query is suggested after 6 s               | news    | The cache keeps a list for an hour
-  #   And from then on                                 | news    | One request in a hundred gets last week's list
-  #   It is not forgotten in a power cut               | power   | Each server has a trie in its memory
-  rounds:
-    hot_key: {teaches: [cache]}
-    news:
-      about: >-
-        A request of new_query_shown searches 100 times for a new query. It fails unless the query is suggested 6 s later,
-        and in each reply of the next 4 s.
-      params: {watch: 4s}
-      run: {duration: 15s}
-    away: {params: {news: 0}, expect: "{right}"}    # a tester takes the place of a checker
-  checks:
-    no_reply:
-      of: [error_rate(type)]
-      rounds: [answers]
-      says: Users got errors instead of suggestions.
-      hints:
-        - Each request for suggestions must end with ok and a list. Find the step that fails.
-        - &pass_on "Pass the list on: {{call: tries.suggest, as: found}}, and then {{return: ok, value: found}}."
-    other_list:
-      of: [failed(right_list)]
-      rounds: [answers]
-      says: &wrong_list A reply was not the list of the most frequent queries for its letters.
-      hints:
-        - Each beginning has its own list, and the reply must contain the list for the key of its request.
-        - The kind suggestions has the operation suggest, which returns the list for the letters of its key.
-        - *pass_on
-    wrong_list: {of: [failed(right_list)], says: *wrong_list}
-    old_lists:
-      of: [failed(new_query_shown)]
-      rounds: [news]
-      says: &not_shown A query that many users had searched for was not suggested in time.
-      hints:
-        - A new query waits until the trie is rebuilt, by default once a week, and then until each cache drops its old list.
-        - A search must reach the operation add of the tries. A sample of one in ten is enough.
-        - The rebuild_every of the tries and the ttl of the caches must together stay below 6 s.
-    forgotten_searches:
-      of: [failed(new_query_shown)]
-      rounds: [power]
-      says: *not_shown
-      hints: [The structures that a service holds forget their searches in a power cut. A component keeps them on its disk.]
-    new_query: {of: [failed(new_query_shown)], says: *not_shown}

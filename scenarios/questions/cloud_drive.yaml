@@ -1,5 +1,5 @@
 napkin: 1
-extends: common/real_size.yaml
+extends: common/rounds.yaml
 name: Cloud drive
 about: Store each version of a file in blocks, and tell the other devices about it.
 
@@ -8,20 +8,6 @@ story: |
   A user who opens a file gets the newest confirmed version, and the storage has all of its blocks. If two users change the same version, the first one wins, and the other one gets a conflict. The history keeps 200 bytes of each version for five years.
   A million devices are online. While nothing fails, those that share a file get a notice within 3 s of a save. A device that was offline asks for its changes when it returns. These changes and the history have each confirmed version after 3 s, or after 12 s if a server fails.
   95% of the saves take less than a second, and 95% of the other requests less than 100 ms.
-
-# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-#   Saves end in time        | day     | A save waits for each device
-#   So do other requests     | day     | A read waits until the replicas must have the version
-#   The newest version       | answers | A cache keeps a version for two seconds
-#   With all of its blocks   | answers | The version is stored before its blocks
-#   The first save wins      | answers | The version is compared in one call, and written in another
-#   The history is right     | answers | The history also gets the versions that lose
-#   Offline devices catch up | answers | Only devices that are online are told
-#   A notice within 3 s      | notices | No device gets a notice
-#   Two blocks for a save    | traffic | Each save sends the whole file
-#   A million connections    | peak    | Two small servers for a million connections
-#   12 s if a server fails   | parts   | The replica of the changes lags
-#   Five years of history    | years   | One disk for all versions
 
 estimates:
   - {ask: "How many files are saved in a second at the peak, which is twice the average?", value: "{10M * 2 / 1d * 2}",
@@ -198,6 +184,19 @@ components:
     {kind: checker, promise: items, existing: true, stale_for: 3s, write_value: reply,
      writes: [laptops.confirmed], reads: [inspectors.heard]}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   Saves end in time        | day     | A save waits for each device
+#   So do other requests     | day     | A read waits until the replicas must have the version
+#   The newest version       | answers | A cache keeps a version for two seconds
+#   With all of its blocks   | answers | The version is stored before its blocks
+#   The first save wins      | answers | The version is compared in one call, and written in another
+#   The history is right     | answers | The history also gets the versions that lose
+#   Offline devices catch up | answers | Only devices that are online are told
+#   A notice within 3 s      | notices | No device gets a notice
+#   Two blocks for a save    | traffic | Each save sends the whole file
+#   A million connections    | peak    | Two small servers for a million connections
+#   12 s if a server fails   | parts   | The replica of the changes lags
+#   Five years of history    | years   | One disk for all versions
 rounds:
   day:
     hints:
@@ -246,6 +245,91 @@ rounds:
     hints:
       - One store must keep each version. A list drops what exceeds its length, and a cache forgets.
       - Divide the bytes of all years by the size of a disk. The result is the least number of shards.
+  away: {expect: "{right}", params: {within: 3s}} # with the downloaders, which are no checker
+
+checks:
+  waiting_saver:
+    of: [p95(save)]
+    with: [devices.deliver]
+    teaches: [push_service]
+    says: Saves took too long.
+    hints:
+      - A device that is offline never replies, so a save must not wait for it. A push_service replies at once.
+      - The storage also fails some calls, which a save must repeat.
+  slow_save:
+    of: [p95(save)]
+    rounds: [day]
+    says: Saves failed, or took too long.
+    hints:
+      - A save must end in time also if the storage fails a call. Repeat that call, and send the blocks at once.
+      - Multiply the rate of saves by their CPU time. The product is the number of busy cores.
+  not_stored:
+    of: &blocks [failed(download)]
+    teaches: [storage.put]
+    says: &incomplete A user was offered a version whose blocks were not all in the storage.
+    hints: ["A save must call storage.put with key: item for the items of splitter.split."]
+  missing_block:
+    of: *blocks
+    says: *incomplete
+    hints:
+      - The storage must have each block before the version becomes the newest one, and before you note the block as stored.
+      - A call of the storage can fail. A Bloom filter also takes some new blocks for known ones.
+  old_copy:
+    of: [stale_answers(newest_version)]
+    rounds: [parts, zone, split]
+    with: [cache]
+    says: &old A user did not get the newest confirmed version.
+    hints:
+      - A server of a cache can miss a delete during a fault, and then keeps the old version. Each further copy is such a server.
+      - The database can serve all reads of this story without a cache.
+      - "The version may also have been lost. A store needs replicas: 2 and replication: semi_sync."
+  lost_write:
+    of: [wrong_answers(newest_version), wrong_answers(first_wins), wrong_answers(history_kept), wrong_answers(caught_up)]
+    rounds: [parts, zone]
+    says: A confirmed version was lost or late.
+    hints: "{copy_first}"
+  refused_version:
+    of: [false_answers(newest_version)]
+    says: A user got a version that was refused, or that nobody had saved.
+    hints:
+      - A save that gets a conflict must leave the file as it is, and open must return the value that it has read.
+      - After a timeout, a transaction may have taken effect. If you repeat it, its conflict does not prove that another user won.
+  old_version:
+    of: [wrong_answers(newest_version)]
+    says: *old
+    hints:
+      - A cache or a replica can still have the version before. Read from the primary, or delete the copy before you confirm.
+      - If two saves of the same number both succeed, the slower one can overwrite a later version.
+  both_won:
+    of: [wrong_answers(first_wins)]
+    says: Of the saves that changed the same version, not exactly one won.
+    hints:
+      - Another save can come between a read and a write. The store must compare the version and change it in one step.
+      - "A transaction of sql does that with changes: [{{key: key, value: value, if_version: value / 1G - 1}}]. Pass its conflict on."
+  wrong_history:
+    of: [wrong_answers(history_kept)]
+    says: A history was not the list of the newest versions of its file.
+    hints:
+      - Add a version to the history of its file only if its save has won.
+      - A table of sql that is sorted keeps many rows for a key, and so do the kinds lists and columns.
+  missed_change:
+    of: [wrong_answers(caught_up)]
+    says: A device that was offline did not learn of a version.
+    hints:
+      - A notice does not reach a device that is offline, so its changes must wait in a store.
+      - Add each version to a list for each of sharing.devices_of. Or let changes read the histories of sharing.files_of.
+  no_notice:
+    of: [wrong_answers(all_told)]
+    says: A device that was online got no notice in time.
+    hints:
+      - Each of sharing.devices_of needs a notice with the version, and none may wait behind a device that is offline.
+      - "A push_service with deliver: devices.deliver keeps the connections. Call its push with user: item for each device."
+  whole_files:
+    of: [arrival_rate(storage.put)]
+    says: The storage got blocks that it already had.
+    hints:
+      - Four of the five blocks are those of the version before. Remember the hashes that are stored, and send only the others.
+      - "The kind members can keep them. After a call of contains with keys, the reply's .missing lists the new ones."
 
 budget: $4700
 par: $3200
@@ -257,90 +341,3 @@ wrap_up:
 
 start: cloud_drive/start.yaml
 reference: cloud_drive/real.yaml
-
-edition_2:
-  rounds:
-    away: {expect: "{right}", params: {within: 3s}} # with the downloaders, which are no checker
-  checks:
-    waiting_saver:
-      of: [p95(save)]
-      with: [devices.deliver]
-      teaches: [push_service]
-      says: Saves took too long.
-      hints:
-        - A device that is offline never replies, so a save must not wait for it. A push_service replies at once.
-        - The storage also fails some calls, which a save must repeat.
-    slow_save:
-      of: [p95(save)]
-      rounds: [day]
-      says: Saves failed, or took too long.
-      hints:
-        - A save must end in time also if the storage fails a call. Repeat that call, and send the blocks at once.
-        - Multiply the rate of saves by their CPU time. The product is the number of busy cores.
-    not_stored:
-      of: &blocks [failed(download)]
-      teaches: [storage.put]
-      says: &incomplete A user was offered a version whose blocks were not all in the storage.
-      hints: ["A save must call storage.put with key: item for the items of splitter.split."]
-    missing_block:
-      of: *blocks
-      says: *incomplete
-      hints:
-        - The storage must have each block before the version becomes the newest one, and before you note the block as stored.
-        - A call of the storage can fail. A Bloom filter also takes some new blocks for known ones.
-    old_copy:
-      of: [stale_answers(newest_version)]
-      rounds: [parts, zone, split]
-      with: [cache]
-      says: &old A user did not get the newest confirmed version.
-      hints:
-        - A server of a cache can miss a delete during a fault, and then keeps the old version. Each further copy is such a server.
-        - The database can serve all reads of this story without a cache.
-        - "The version may also have been lost. A store needs replicas: 2 and replication: semi_sync."
-    lost_write:
-      of: [wrong_answers(newest_version), wrong_answers(first_wins), wrong_answers(history_kept), wrong_answers(caught_up)]
-      rounds: [parts, zone]
-      says: A confirmed version was lost or late.
-      hints: "{copy_first}"
-    refused_version:
-      of: [false_answers(newest_version)]
-      says: A user got a version that was refused, or that nobody had saved.
-      hints:
-        - A save that gets a conflict must leave the file as it is, and open must return the value that it has read.
-        - After a timeout, a transaction may have taken effect. If you repeat it, its conflict does not prove that another user won.
-    old_version:
-      of: [wrong_answers(newest_version)]
-      says: *old
-      hints:
-        - A cache or a replica can still have the version before. Read from the primary, or delete the copy before you confirm.
-        - If two saves of the same number both succeed, the slower one can overwrite a later version.
-    both_won:
-      of: [wrong_answers(first_wins)]
-      says: Of the saves that changed the same version, not exactly one won.
-      hints:
-        - Another save can come between a read and a write. The store must compare the version and change it in one step.
-        - "A transaction of sql does that with changes: [{{key: key, value: value, if_version: value / 1G - 1}}]. Pass its conflict on."
-    wrong_history:
-      of: [wrong_answers(history_kept)]
-      says: A history was not the list of the newest versions of its file.
-      hints:
-        - Add a version to the history of its file only if its save has won.
-        - A table of sql that is sorted keeps many rows for a key, and so do the kinds lists and columns.
-    missed_change:
-      of: [wrong_answers(caught_up)]
-      says: A device that was offline did not learn of a version.
-      hints:
-        - A notice does not reach a device that is offline, so its changes must wait in a store.
-        - Add each version to a list for each of sharing.devices_of. Or let changes read the histories of sharing.files_of.
-    no_notice:
-      of: [wrong_answers(all_told)]
-      says: A device that was online got no notice in time.
-      hints:
-        - Each of sharing.devices_of needs a notice with the version, and none may wait behind a device that is offline.
-        - "A push_service with deliver: devices.deliver keeps the connections. Call its push with user: item for each device."
-    whole_files:
-      of: [arrival_rate(storage.put)]
-      says: The storage got blocks that it already had.
-      hints:
-        - Four of the five blocks are those of the version before. Remember the hashes that are stored, and send only the others.
-        - "The kind members can keep them. After a call of contains with keys, the reply's .missing lists the new ones."

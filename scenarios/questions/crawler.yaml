@@ -1,5 +1,5 @@
 napkin: 1
-extends: common/real_size.yaml
+extends: common/rounds.yaml
 name: Web crawler
 about: Fetch each page of each site once, and never ask a site too often.
 
@@ -101,6 +101,14 @@ components:
     {kind: checker, promise: once, stale_for: "{within}", accepts_all: true, writes: [engine.new_site], write_key: none,
      write_value: key, reads: [finished.show], read_key: none}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   A billion pages a month                                | peak    | flawed/small_bloom.yaml
+#   Each page gets into the archive, although fetches fail | answers | A page is done before it is fetched, so a failure loses it
+#   It does so within 10 s                                 | hot_key | So a large site holds up others
+#   Or within 20 s after a fault                           | parts   | Each crawler has its frontier in its memory
+#   Sites are accepted within 50 ms                        | day     | The first page is fetched before the reply
+#   Requests to a site are 500 ms apart                    | manners | A site gets no rest
+#   A page needs at most 1.2 fetches                       | manners | A queue that forgets which pages it has seen
 rounds:
   day:
     hints: ["A site takes more than a second, and the search engine does not wait for it. Store the URL, and fetch it later."]
@@ -143,6 +151,45 @@ rounds:
   split: null
   power: {params: *patient}
   growth: null
+  away: {}
+
+checks:
+  no_pause:
+    of: [too_early(sites)]
+    says: Sites got too short a pause between two requests.
+    hints:
+      - A site needs a pause after each request, whichever crawler makes the next one.
+      - "A frontier lets each site rest, with delay: 500ms. A queue needs the kind limits, with the site as its key."
+  repeated_fetches:
+    of: [arrival_rate(internet.fetch)]
+    says: Pages were fetched too often.
+    hints:
+      - The pages of a site link to each other, so the crawlers must remember and share the URLs that they have seen.
+      - A frontier ignores known URLs. A queue needs the kind members for them.
+  no_fetch:
+    of: &archived [wrong_answers(all_archived)]
+    teaches: [internet.fetch, archive.put]
+    says: No page reached the archive.
+    hints:
+      - The archive takes only pages that were fetched. Each page needs internet.fetch, and then archive.put.
+      - &steps The kind frontier keeps the pages that wait. Let tick call next, the internet, the archive, add with the links, and done.
+  dropped_pages:
+    of: *archived
+    rounds: [answers]
+    says: &incomplete A page of an accepted site did not reach the archive in time.
+    hints:
+      - A page is done only when it is fetched and its links are stored. After a failed fetch, it must come again.
+      - *steps
+      - A frontier gives an unfinished page out again after its timeout, which by default is 30 s.
+  lost_pages:
+    of: *archived
+    rounds: [parts, zone]
+    says: *incomplete
+    hints:
+      - The pages that only one server knows die with it, whether they wait there or are being fetched.
+      - Keep them in a component with copies, and call a page done only after its links are stored.
+      - "A store needs two replicas and replication: semi_sync. A queue needs brokers and replicas."
+  late_pages: {of: *archived, says: *incomplete}
 
 budget: $700
 par: $350
@@ -154,52 +201,3 @@ wrap_up:
 
 start: crawler/start.yaml
 reference: crawler/real.yaml
-
-edition_2:
-  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-  #   A billion pages a month                                | peak    | flawed/small_bloom.yaml
-  #   Each page gets into the archive, although fetches fail | answers | A page is done before it is fetched, so a failure loses it
-  #   It does so within 10 s                                 | hot_key | So a large site holds up others
-  #   Or within 20 s after a fault                           | parts   | Each crawler has its frontier in its memory
-  #   Sites are accepted within 50 ms                        | day     | The first page is fetched before the reply
-  #   Requests to a site are 500 ms apart                    | manners | A site gets no rest
-  #   A page needs at most 1.2 fetches                       | manners | A queue that forgets which pages it has seen
-  rounds:
-    away: {}
-  checks:
-    no_pause:
-      of: [too_early(sites)]
-      says: Sites got too short a pause between two requests.
-      hints:
-        - A site needs a pause after each request, whichever crawler makes the next one.
-        - "A frontier lets each site rest, with delay: 500ms. A queue needs the kind limits, with the site as its key."
-    repeated_fetches:
-      of: [arrival_rate(internet.fetch)]
-      says: Pages were fetched too often.
-      hints:
-        - The pages of a site link to each other, so the crawlers must remember and share the URLs that they have seen.
-        - A frontier ignores known URLs. A queue needs the kind members for them.
-    no_fetch:
-      of: &archived [wrong_answers(all_archived)]
-      teaches: [internet.fetch, archive.put]
-      says: No page reached the archive.
-      hints:
-        - The archive takes only pages that were fetched. Each page needs internet.fetch, and then archive.put.
-        - &steps The kind frontier keeps the pages that wait. Let tick call next, the internet, the archive, add with the links, and done.
-    dropped_pages:
-      of: *archived
-      rounds: [answers]
-      says: &incomplete A page of an accepted site did not reach the archive in time.
-      hints:
-        - A page is done only when it is fetched and its links are stored. After a failed fetch, it must come again.
-        - *steps
-        - A frontier gives an unfinished page out again after its timeout, which by default is 30 s.
-    lost_pages:
-      of: *archived
-      rounds: [parts, zone]
-      says: *incomplete
-      hints:
-        - The pages that only one server knows die with it, whether they wait there or are being fetched.
-        - Keep them in a component with copies, and call a page done only after its links are stored.
-        - "A store needs two replicas and replication: semi_sync. A queue needs brokers and replicas."
-    late_pages: {of: *archived, says: *incomplete}

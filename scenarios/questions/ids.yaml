@@ -1,5 +1,5 @@
 napkin: 1
-extends: common/real_size.yaml
+extends: common/rounds.yaml
 name: Unique ids
 about: Give out numbers that never repeat, and that grow with time.
 
@@ -26,13 +26,16 @@ kinds:                                              # an assumption: a counter i
   snowflake: *in_memory
   uuids: *in_memory
 
+# Among the ids of ten years, many are made in the same nanosecond. A run has such ids only if requests start together,
+# and need equal CPU times.
 params:
   times: 50
-  work: {exponential: 500us}
+  work: 500us
   retry: {retries: 3, base: 50ms}
   fast: [p99(new_id) < 30ms]
   right: [wrong_answers(never_twice) == 0, failed(ids_grow) == 0]
   recovered: ["error_rate(new_id, after {back}) < 1%"]
+  together: 0
 
 components:
   services: {kind: clients, arrivals: {poisson: "{160/s * writes}"}, calls: design.new_id, retry: "{retry}"}
@@ -48,8 +51,41 @@ components:
         - {wait: 20ms}
         - {call: design.new_id, as: later, otherwise: [{return: ok}]}
         - branch: [{when: later > earlier, steps: []}, {steps: [{fail: unavailable}]}]
-  never_twice: {kind: checker, promise: names, accepts_all: true, writes: [services.new_id], write_key: value}
+  never_twice: {kind: checker, promise: names, accepts_all: true, writes: [services.new_id, twins.new_id], write_key: value}
+  twins:
+    kind: clients
+    arrivals: {every: {mixture: {laws: [0s, 100ms], weights: [4, 1]}}, times: "{together}"}
+    calls: design.new_id
+  surveyor:                                         # its request fails only if the ids grow too fast, ten times in a row
+    kind: clients
+    belongs_to: test
+    arrivals: {constant: "{1/s * together}"}
+    calls: surveyor.ids_fit
+    timeout: 1min
+    on:
+      ids_fit:
+        - set: {began: now}
+        - {call: design.new_id, as: id, otherwise: [{return: ok}]}
+        - repeat: 10
+          steps:
+            - set: {earlier: id, since: began}
+            - {wait: 100ms}
+            - set: {began: now}
+            - {call: design.new_id, as: id, otherwise: [{return: ok}]}
+            # 2^64 in ten years are 58.5M in a millisecond.
+            - branch: [{when: id - earlier <= (now - since) / 1ms * 58.5M, steps: [{return: ok}]}, {steps: []}]
+        - {fail: unavailable}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   10,000 ids a second                  | peak    | Two cores for all requests
+#   No id is given out twice             | answers | Each server counts for itself
+#   Not after the loss of a server       | parts   | One counter, whose replica lags
+#   Not in ten years                     | years   | flawed/time_and_random.yaml
+#   64 bits last for ten years           | years   | Microseconds, and 22 bits for a shared count
+#   Ids sort by time                     | answers | Random ids
+#   Requests are fast                    | day     | Each request sleeps, so that the next id is larger
+#   They succeed while a clock is behind | clock   | The same without the balancer's retry
+#   They stay fast meanwhile             | clock   | Requests wait until the clock has caught up
 rounds:
   answers:
     about: No id comes twice. A request of ids_grow asks for two ids, 20 ms apart, and fails unless the second is larger.
@@ -73,17 +109,74 @@ rounds:
   growth: null
   clock:
     title: A clock is set back
-    about: The clocks of each zone in turn are set back by a second. Callers do not retry, and 99% still get a new id.
+    about: >-
+      The clocks of each zone in turn are set back by a second. Callers do not retry, and 99% still get a new id in time.
+      Once the clocks have caught up, the ids grow again.
     params: {retry: {retries: 0}}
     run: {duration: 9s}
     timeline:
       - {at: 2s, step_clock: "city.zone[0]", by: -1s}
       - {at: 4s, step_clock: "city.zone[1]", by: -1s}
       - {at: 6s, step_clock: "city.zone[2]", by: -1s}
-    expect: [error_rate(new_id) < 1%, wrong_answers(never_twice) == 0]
+    expect: [error_rate(new_id) < 1%, "{fast}", wrong_answers(never_twice) == 0, "failed(ids_grow, after 7500ms) == 0"]
     hints:
       - A server whose clock is behind would repeat its ids, so a snowflake refuses requests until the clock has caught up.
       - "Send a refused request to another server. Or let the snowflake go on from its latest id, with clock_back: borrow."
+  years:
+    title: After ten years
+    about: >-
+      Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice, and the
+      ids grow slowly enough for 64 bits.
+    years: true
+    params: {together: 1}
+    ids: "{10k * 86400 * 3650}"
+    expect: [wrong_answers(never_twice) == 0, failed(ids_fit) == 0]
+    hints:
+      - Random bits or a fine clock make a repeat rare, but among trillions of ids, rare things happen often.
+      - Put the number of the server and a count behind the time, as the kind snowflake does.
+  away: {expect: "{right}"}                         # with the tester, which is no checker
+
+checks:
+  lagging_counter:
+    of: [wrong_answers(never_twice), failed(ids_grow)]
+    rounds: [parts, zone]
+    says: The ids went back after the fault.
+    hints:
+      - A counter that replies before its replica has the number gives it out again after a failover.
+      - "A counter needs replicas: 2 and replication: semi_sync. Snowflake ids need no copy."
+  random_ids:
+    of: [failed(ids_grow)]
+    rounds: [answers]
+    with: [uuids]
+    says: A later id was smaller than an earlier one.
+    hints:
+      - Random ids differ, but they do not grow.
+      - &growing One shared counter gives ids that grow. So does an id that begins with the time, and ends with the number of its server.
+      - &kinds See the kinds tickets and snowflake. A service can hold either in each of its servers, or call it as a component.
+  own_counters:
+    of: [failed(ids_grow), wrong_answers(never_twice)]
+    rounds: [answers]
+    with: [tickets]
+    says: &not_larger A later id was not larger than an earlier one.
+    hints: ["Servers that count for themselves give out the same numbers, each at its own pace.", *growing, *kinds]
+  no_order:
+    of: [failed(ids_grow)]
+    rounds: [answers]
+    says: *not_larger
+    hints: ["Each id must be new, and begin with something that grows on all servers alike.", *growing, *kinds]
+  order: {of: [failed(ids_grow)], says: *not_larger}
+  same_id:
+    of: [repeated_answers(never_twice)]
+    rounds: [answers]
+    says: &twice An id was given out twice.
+    hints: ["Two requests can arrive at the same time, at one server or at two. Their ids must still differ.", *growing, *kinds]
+  repeat: {of: [repeated_answers(never_twice)], says: *twice}
+  too_wide:
+    of: [failed(ids_fit)]
+    says: The ids grew so fast that 64 bits would not last for ten years.
+    hints:
+      - A finer clock needs more bits. Ten years need 39 bits in milliseconds, and 49 in microseconds.
+      - The time, the number of the server and the count must together fit into 64 bits.
 
 budget: $1300
 par: $850
@@ -95,103 +188,3 @@ wrap_up:
 
 start: ids/start.yaml
 reference: ids/real.yaml
-
-edition_2:
-  # Among the ids of ten years, many are made in the same nanosecond. A run has such ids only if requests start together,
-  # and need equal CPU times.
-  params: {work: 500us, together: 0}
-  components:
-    twins:
-      kind: clients
-      arrivals: {every: {mixture: {laws: [0s, 100ms], weights: [4, 1]}}, times: "{together}"}
-      calls: design.new_id
-    never_twice: {writes: [services.new_id, twins.new_id]}
-    surveyor:                                       # its request fails only if the ids grow too fast, ten times in a row
-      kind: clients
-      belongs_to: test
-      arrivals: {constant: "{1/s * together}"}
-      calls: surveyor.ids_fit
-      timeout: 1min
-      on:
-        ids_fit:
-          - set: {began: now}
-          - {call: design.new_id, as: id, otherwise: [{return: ok}]}
-          - repeat: 10
-            steps:
-              - set: {earlier: id, since: began}
-              - {wait: 100ms}
-              - set: {began: now}
-              - {call: design.new_id, as: id, otherwise: [{return: ok}]}
-              # 2^64 in ten years are 58.5M in a millisecond.
-              - branch: [{when: id - earlier <= (now - since) / 1ms * 58.5M, steps: [{return: ok}]}, {steps: []}]
-          - {fail: unavailable}
-  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-  #   10,000 ids a second                  | peak    | Two cores for all requests
-  #   No id is given out twice             | answers | Each server counts for itself
-  #   Not after the loss of a server       | parts   | One counter, whose replica lags
-  #   Not in ten years                     | years   | flawed/time_and_random.yaml
-  #   64 bits last for ten years           | years   | Microseconds, and 22 bits for a shared count
-  #   Ids sort by time                     | answers | Random ids
-  #   Requests are fast                    | day     | Each request sleeps, so that the next id is larger
-  #   They succeed while a clock is behind | clock   | The same without the balancer's retry
-  #   They stay fast meanwhile             | clock   | Requests wait until the clock has caught up
-  rounds:
-    away: {expect: "{right}"}                       # with the tester, which is no checker
-    clock:
-      about: >-
-        The clocks of each zone in turn are set back by a second. Callers do not retry, and 99% still get a new id in time.
-        Once the clocks have caught up, the ids grow again.
-      expect: [error_rate(new_id) < 1%, "{fast}", wrong_answers(never_twice) == 0, "failed(ids_grow, after 7500ms) == 0"]
-    years:
-      title: After ten years
-      about: >-
-        Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice, and the
-        ids grow slowly enough for 64 bits.
-      years: true
-      params: {together: 1}
-      ids: "{10k * 86400 * 3650}"
-      expect: [wrong_answers(never_twice) == 0, failed(ids_fit) == 0]
-      hints:
-        - Random bits or a fine clock make a repeat rare, but among trillions of ids, rare things happen often.
-        - Put the number of the server and a count behind the time, as the kind snowflake does.
-  checks:
-    lagging_counter:
-      of: [wrong_answers(never_twice), failed(ids_grow)]
-      rounds: [parts, zone]
-      says: The ids went back after the fault.
-      hints:
-        - A counter that replies before its replica has the number gives it out again after a failover.
-        - "A counter needs replicas: 2 and replication: semi_sync. Snowflake ids need no copy."
-    random_ids:
-      of: [failed(ids_grow)]
-      rounds: [answers]
-      with: [uuids]
-      says: A later id was smaller than an earlier one.
-      hints:
-        - Random ids differ, but they do not grow.
-        - &growing One shared counter gives ids that grow. So does an id that begins with the time, and ends with the number of its server.
-        - &kinds See the kinds tickets and snowflake. A service can hold either in each of its servers, or call it as a component.
-    own_counters:
-      of: [failed(ids_grow), wrong_answers(never_twice)]
-      rounds: [answers]
-      with: [tickets]
-      says: &not_larger A later id was not larger than an earlier one.
-      hints: ["Servers that count for themselves give out the same numbers, each at its own pace.", *growing, *kinds]
-    no_order:
-      of: [failed(ids_grow)]
-      rounds: [answers]
-      says: *not_larger
-      hints: ["Each id must be new, and begin with something that grows on all servers alike.", *growing, *kinds]
-    order: {of: [failed(ids_grow)], says: *not_larger}
-    same_id:
-      of: [repeated_answers(never_twice)]
-      rounds: [answers]
-      says: &twice An id was given out twice.
-      hints: ["Two requests can arrive at the same time, at one server or at two. Their ids must still differ.", *growing, *kinds]
-    repeat: {of: [repeated_answers(never_twice)], says: *twice}
-    too_wide:
-      of: [failed(ids_fit)]
-      says: The ids grew so fast that 64 bits would not last for ten years.
-      hints:
-        - A finer clock needs more bits. Ten years need 39 bits in milliseconds, and 49 in microseconds.
-        - The time, the number of the server and the count must together fit into 64 bits.

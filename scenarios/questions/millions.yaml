@@ -44,6 +44,15 @@ components:
     {kind: checker, promise: latest, stale_for: 4s, pick: written, accepts_all: true, writes: [authors.save],
      reads: [readers.view, fans.view, auditors.audit]}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   One small server carries the first users, but not all | three_million | But not three million
+#   The site grows to ten million users                   | peak          | One large database
+#   Some pages are far more popular than others           | hot_key       | Without its cache, one shard gets all views of the famous page
+#   A view shows a saved page                             | answers       | Each web server keeps its own pages
+#   It does so after 4 s at the latest                    | answers       | A cache that never forgets a text
+#   No saved page is lost with a server                   | parts         | The replica gets a page after the reply
+#   None is lost in a power cut                           | power         | Only caches have the pages
+#   Views and saves are fast                              | day           | A view reads its page in 40 pieces, one after another
 rounds:
   day:
     title: 100,000 users
@@ -77,6 +86,7 @@ rounds:
     hints:
       - No machine has more than 16 cores. The service needs several replicas, with a balancer in front of them.
       - A request may then reach any replica, so none of them can keep the pages. Move them to a database, such as sql.
+    teaches: [balancer, store]
   peak:
     title: Ten million users
     about: A hundred times the load.
@@ -99,6 +109,7 @@ rounds:
       - More shards do not help, because one shard has the page.
       - A cache can answer these views. So can several copies of the shard, if the reads go to all of them.
       - "Let the views call get of this part: {{kind: cache, ttl: 3s, behind: {{call: pages.read}}}}."
+    teaches: [cache]
   parts:
     title: The loss of each part
     about: In each of several runs, one server falls behind, and then dies with its disk. Service returns within 8 s.
@@ -135,6 +146,35 @@ rounds:
     params: {audit: 1}
     expect: "{right}"
     hints: ["In this round, each ttl ends within a second. A database must keep each page."]
+  away: {}
+
+checks:
+  lost_write:
+    of: [missing_answers(pages_kept)]
+    rounds: [parts, zone]
+    says: A saved page was lost.
+    hints: "{copy_first}"
+  foreign_text:
+    of: [false_answers(pages_kept)]
+    says: A view showed a text that nobody had saved on its page.
+    hints:
+      - A view must reply with the text that it has read for its key.
+      - "Name the reply of the read with as: text, and end with {{return: ok, value: text}}."
+  page_not_found:
+    of: [missing_answers(pages_kept)]
+    rounds: [answers]
+    says: A view did not find a saved page.
+    hints:
+      - Each server must find each page, also if another server has saved it.
+      - Keep the pages in a database that all servers share, such as sql.
+  old_text:
+    of: [stale_answers(pages_kept)]
+    rounds: [answers]
+    says: A view showed a text that was replaced too long ago.
+    hints:
+      - A cache keeps the old text of a page until something removes it.
+      - Give it a ttl below 4 s, or delete the page from it after each save.
+  wrong_page: {of: [wrong_answers(pages_kept)], says: A view did not show the saved page.}
 
 budget: $6500
 par: $4800
@@ -146,45 +186,3 @@ wrap_up:
 
 start: millions/start.yaml
 reference: millions/real.yaml
-
-edition_2:
-  # Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-  #   One small server carries the first users, but not all | three_million | But not three million
-  #   The site grows to ten million users                   | peak          | One large database
-  #   Some pages are far more popular than others           | hot_key       | Without its cache, one shard gets all views of the famous page
-  #   A view shows a saved page                             | answers       | Each web server keeps its own pages
-  #   It does so after 4 s at the latest                    | answers       | A cache that never forgets a text
-  #   No saved page is lost with a server                   | parts         | The replica gets a page after the reply
-  #   None is lost in a power cut                           | power         | Only caches have the pages
-  #   Views and saves are fast                              | day           | A view reads its page in 40 pieces, one after another
-  rounds:
-    away: {}
-    three_million: {teaches: [balancer, store]}
-    hot_key: {teaches: [cache]}
-  checks:
-    lost_write:
-      of: [missing_answers(pages_kept)]
-      rounds: [parts, zone]
-      says: A saved page was lost.
-      hints: "{copy_first}"
-    foreign_text:
-      of: [false_answers(pages_kept)]
-      says: A view showed a text that nobody had saved on its page.
-      hints:
-        - A view must reply with the text that it has read for its key.
-        - "Name the reply of the read with as: text, and end with {{return: ok, value: text}}."
-    page_not_found:
-      of: [missing_answers(pages_kept)]
-      rounds: [answers]
-      says: A view did not find a saved page.
-      hints:
-        - Each server must find each page, also if another server has saved it.
-        - Keep the pages in a database that all servers share, such as sql.
-    old_text:
-      of: [stale_answers(pages_kept)]
-      rounds: [answers]
-      says: A view showed a text that was replaced too long ago.
-      hints:
-        - A cache keeps the old text of a page until something removes it.
-        - Give it a ttl below 4 s, or delete the page from it after each save.
-    wrong_page: {of: [wrong_answers(pages_kept)], says: A view did not show the saved page.}

@@ -1,5 +1,5 @@
 napkin: 1
-extends: common/real_size.yaml
+extends: common/rounds.yaml
 name: Video site
 about: Encode each uploaded video in parts, and offer it as soon as it is complete.
 
@@ -7,17 +7,6 @@ story: |
   5M users watch five videos a day, and one in ten uploads one. The app sends the file straight to a provider's storage, and then tells you. Players ask you whether a video is ready, and stream it from the provider's CDN. You keep 1 kB about each video for five years.
   A video has ten parts. A rented encoder needs about a second for a part, and fails 5% of the calls. While nothing else fails, a video may need 13 calls on average. Some files are damaged, and the encoder refuses some of their parts.
   Each confirmed video that is not damaged is on the CDN and can be watched within 6 s, or within 15 s after a fault. No viewer is offered a video before the CDN has all of its parts. 95% of the uploads are confirmed within 100 ms, and 99% of the viewers get their reply within 50 ms.
-
-# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
-#   Uploads are confirmed in time          | day     | The author waits for the encoder
-#   A video is on the CDN within 6 s       | answers | The parts are encoded one after the other
-#   It can be watched by then              | answers | A cache remembers that a video was not ready
-#   No video is offered before it is whole | answers | A video is listed before the CDN has it
-#   13 calls for a video                   | calls   | One failed part repeats the whole video
-#   No damaged video is offered            | damaged | A damaged part is left out
-#   Viewers get their reply in time        | hot_key | Each viewer of the viral video asks the database
-#   15 s after a fault                     | parts   | A video waits in the memory of a worker
-#   The records of five years              | years   | Only a cache knows which videos are ready
 
 estimates:
   - {ask: "A video has 300 MB. How much do the originals grow in a day?", value: "{5M * 10% * 300MB}",
@@ -141,6 +130,16 @@ components:
     {kind: checker, promise: latest, write_value: none, pick: written, stale_for: "{within}", accepts_all: true,
      writes: [authors.upload], reads: [viewers.watch, crowd.watch, players.play]}
 
+# Each promise of the story, the round that can break it, and a design of tests/cli/teaching that fails there:
+#   Uploads are confirmed in time          | day     | The author waits for the encoder
+#   A video is on the CDN within 6 s       | answers | The parts are encoded one after the other
+#   It can be watched by then              | answers | A cache remembers that a video was not ready
+#   No video is offered before it is whole | answers | A video is listed before the CDN has it
+#   13 calls for a video                   | calls   | One failed part repeats the whole video
+#   No damaged video is offered            | damaged | A damaged part is left out
+#   Viewers get their reply in time        | hot_key | Each viewer of the viral video asks the database
+#   15 s after a fault                     | parts   | A video waits in the memory of a worker
+#   The records of five years              | years   | Only a cache knows which videos are ready
 rounds:
   day:
     teaches: [queue]
@@ -198,6 +197,64 @@ rounds:
     hints:
       - A video is as late as its slowest part, and one in ten has a part that is stuck.
       - Give a call up soon after the encoder's usual time, and repeat only that part.
+  away: {expect: "{right}"}                         # with the players, which are no checker
+
+checks:
+  not_encoded:
+    of: [failed(play), wrong_answers(all_released)]
+    teaches: [encoder.encode, cdn.release]
+    says: A video did not get to the CDN with all of its parts.
+    hints:
+      - A player finds a video only after encoder.encode for each of its parts, and then cdn.release.
+      - "A step with for_each: 10 can call the encoder with value: item."
+  too_early:
+    of: [failed(play)]
+    says: A viewer was offered a video that was not whole on the CDN.
+    hints:
+      - "The order matters: all ten parts, then cdn.release, and only then the record that lets watch reply ok."
+      - A part can fail, or be delivered twice. Count the different parts that have succeeded, and not the calls.
+      - A reply of not_found does not end a request. To pass it on, watch needs a step that returns it.
+  lost_video:
+    of: &ready [wrong_answers(all_released), wrong_answers(all_ready)]
+    rounds: [parts, zone, power]
+    teaches: [queue]
+    says: &lost A confirmed video was lost or late.
+    hints:
+      - A video that waits in the memory of a server dies with that server.
+      - Put it into a queue with brokers and replicas before the reply.
+  lost_write: {of: *ready, rounds: [parts, zone], says: *lost, hints: "{copy_first}"}
+  slow_video:
+    of: [wrong_answers(all_released)]
+    rounds: [answers]
+    says: A confirmed video was not on the CDN in time.
+    hints:
+      - Ten parts in a row take 10 s. A video is in time only if its parts are encoded at once, and a failed one is repeated alone.
+      - See at_once of a loop, and workers and in_order of a consumer. A call and a consumer each wait for 1 s, unless they have a timeout.
+  hidden_video:
+    of: [wrong_answers(all_ready)]
+    rounds: [answers]
+    says: &late A confirmed video could not be watched in time.
+    hints:
+      - All servers must learn that a video is on the CDN. A cache that remembers an earlier not_found hides it.
+      - Write a record to a store after cdn.release, and let watch read it.
+  late_video: {of: *ready, says: *late}
+  damaged_video:
+    of: [failed(damaged_file)]
+    says: A damaged video was offered.
+    hints:
+      - After a conflict of the encoder, no later step may release or record that video.
+      - Pass the conflict on. In a loop with at_once, a return of ok ends only that part, and the steps after the loop run.
+  hopeless_calls:
+    of: &calls [arrival_rate(encoder.encode)]
+    rounds: [damaged]
+    says: &too_often The encoder was called too often.
+    hints: ["A damaged part is refused in each attempt. Repeat a call after a failure, but not after a conflict."]
+  repeated_calls:
+    of: *calls
+    says: *too_often
+    hints:
+      - Repeat only the part that has failed, and not the whole video.
+      - A timeout below the encoder's time repeats calls that would have succeeded. The default timeout is 1 s.
 
 budget: $3300
 par: $2200
@@ -209,63 +266,3 @@ wrap_up:
 
 start: video_site/start.yaml
 reference: video_site/real.yaml
-
-edition_2:
-  rounds:
-    away: {expect: "{right}"}                       # with the players, which are no checker
-  checks:
-    not_encoded:
-      of: [failed(play), wrong_answers(all_released)]
-      teaches: [encoder.encode, cdn.release]
-      says: A video did not get to the CDN with all of its parts.
-      hints:
-        - A player finds a video only after encoder.encode for each of its parts, and then cdn.release.
-        - "A step with for_each: 10 can call the encoder with value: item."
-    too_early:
-      of: [failed(play)]
-      says: A viewer was offered a video that was not whole on the CDN.
-      hints:
-        - "The order matters: all ten parts, then cdn.release, and only then the record that lets watch reply ok."
-        - A part can fail, or be delivered twice. Count the different parts that have succeeded, and not the calls.
-        - A reply of not_found does not end a request. To pass it on, watch needs a step that returns it.
-    lost_video:
-      of: &ready [wrong_answers(all_released), wrong_answers(all_ready)]
-      rounds: [parts, zone, power]
-      teaches: [queue]
-      says: &lost A confirmed video was lost or late.
-      hints:
-        - A video that waits in the memory of a server dies with that server.
-        - Put it into a queue with brokers and replicas before the reply.
-    lost_write: {of: *ready, rounds: [parts, zone], says: *lost, hints: "{copy_first}"}
-    slow_video:
-      of: [wrong_answers(all_released)]
-      rounds: [answers]
-      says: A confirmed video was not on the CDN in time.
-      hints:
-        - Ten parts in a row take 10 s. A video is in time only if its parts are encoded at once, and a failed one is repeated alone.
-        - See at_once of a loop, and workers and in_order of a consumer. A call and a consumer each wait for 1 s, unless they have a timeout.
-    hidden_video:
-      of: [wrong_answers(all_ready)]
-      rounds: [answers]
-      says: &late A confirmed video could not be watched in time.
-      hints:
-        - All servers must learn that a video is on the CDN. A cache that remembers an earlier not_found hides it.
-        - Write a record to a store after cdn.release, and let watch read it.
-    late_video: {of: *ready, says: *late}
-    damaged_video:
-      of: [failed(damaged_file)]
-      says: A damaged video was offered.
-      hints:
-        - After a conflict of the encoder, no later step may release or record that video.
-        - Pass the conflict on. In a loop with at_once, a return of ok ends only that part, and the steps after the loop run.
-    hopeless_calls:
-      of: &calls [arrival_rate(encoder.encode)]
-      rounds: [damaged]
-      says: &too_often The encoder was called too often.
-      hints: ["A damaged part is refused in each attempt. Repeat a call after a failure, but not after a conflict."]
-    repeated_calls:
-      of: *calls
-      says: *too_often
-      hints:
-        - Repeat only the part that has failed, and not the whole video.
-        - A timeout below the encoder's time repeats calls that would have succeeded. The default timeout is 1 s.

@@ -248,7 +248,7 @@ void declare_tasks(Declaration<ScenarioKeys>& keys) {
       .help("the question that this design answers, by its name or its file; see napkin judge");
   keys.key("edition", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
       .optional()
-      .help("of an answer: 2 states the real fleet, for the size of the story; default: 1");
+      .help("of an answer; not needed, and only 2 is allowed");
   keys.key("entry", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
       .optional()
       .help("with answers: the component that receives the requests, or one for each operation");

@@ -88,7 +88,7 @@ class DesignJudge {
       decide(round, RoundFlaw::kRealData);
     } else if (real && is_open && (keys.lose || keys.timeline)) {
       add_full_queues(index, round);
-      if (round.loads.empty() && runs_.has_survivors(keys) && peak_) {
+      if (round.loads.empty() && RoundRuns::has_survivors(keys) && peak_) {
         add_survivors(index, *peak_, round);
       }
     }
@@ -124,7 +124,7 @@ class DesignJudge {
   /// A check that already fails in its first round does not fail for the events of a later one.
   std::size_t first_round_with_flaw(std::size_t index, JudgedRound& round) {
     const std::string failed = failed_check(round);
-    for (std::size_t first = 0; first < question_.rounds.size() && question_.edition > 1; ++first) {
+    for (std::size_t first = 0; first < question_.rounds.size(); ++first) {
       const questions::Round& keys = question_.rounds[first].second;
       if (!keys.lose && !keys.is_follow_up && (first <= index || !keys.timeline) &&
           std::ranges::any_of(
@@ -232,7 +232,7 @@ class DesignJudge {
     const ScaledRuns& scaled = *measured;
     round.loads = joined(real_loads(model_, question_, scaled),
                          real_connections(model_, machines_, question_));
-    if (question_.edition > 1 && index == peak_round_of(question_)) {
+    if (index == peak_round_of(question_)) {
       peak_ = scaled;
       round.loads = joined(std::move(round.loads), full_structures(model_, question_, scaled));
     }

@@ -157,7 +157,7 @@ std::vector<RealLoad> real_loads(const SystemModel& fleet,
       loads = joined(std::move(loads), own);
     }
   }
-  if (question.edition > 1 && std::ranges::any_of(scaled.runs, is_saturated)) {
+  if (std::ranges::any_of(scaled.runs, is_saturated)) {
     raise_to_steady_state(scaled, loads);
   }
   sort_loads(loads);

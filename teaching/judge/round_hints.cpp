@@ -66,7 +66,7 @@ void explain_flaw(const ScenarioPlan& design,
   const ScenarioPlan::Part* const origin =
       cause == nullptr ? nullptr : design.find_part(cause->component);
   round.blames_tester = origin != nullptr && !questions::is_in_design(*origin, question);
-  if (question.edition == 1 || round.verdict != Verdict::kMissed) {
+  if (round.verdict != Verdict::kMissed) {
     return;
   }
   if (round.flaw == RoundFlaw::kRealLoad) {

@@ -44,10 +44,9 @@ const RunResult* RoundRuns::healthy() const {
   return day != nullptr && day->complete ? day : nullptr;
 }
 
-bool RoundRuns::has_survivors(const questions::Round& keys) const {
+bool RoundRuns::has_survivors(const questions::Round& keys) {
   using Target = questions::FaultRole::Target;
-  return question_.edition > 1 && keys.lose && !keys.lose->length &&
-         keys.lose->role.target != Target::kZoneNetwork &&
+  return keys.lose && !keys.lose->length && keys.lose->role.target != Target::kZoneNetwork &&
          keys.lose->role.target != Target::kEverything;
 }
 

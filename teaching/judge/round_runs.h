@@ -42,7 +42,7 @@ class RoundRuns {
   [[nodiscard]] bool has_data() const;
 
   /// True if the servers that the round's loss leaves must carry the real peak.
-  [[nodiscard]] bool has_survivors(const questions::Round& keys) const;
+  [[nodiscard]] static bool has_survivors(const questions::Round& keys);
 
   [[nodiscard]] CompiledScenario load(const questions::RoundRequest& variant) const;
   [[nodiscard]] CompiledScenario load(std::size_t round,

@@ -234,14 +234,6 @@ class RoundWriter {
 
 }  // namespace
 
-int edition_of(const Node& root, Diagnostics& diagnostics) {
-  const Node edition = root.at("edition");
-  if (edition && edition.text() != "1" && edition.text() != "2") {
-    diagnostics.error(edition, "expected edition 1 or 2", "write edition: 2");
-  }
-  return edition.text() == "2" ? 2 : 1;
-}
-
 std::shared_ptr<const Question> question_of(const Node& root, Diagnostics& diagnostics) {
   const Node name = root.at("answers");
   if (!name) {
@@ -258,9 +250,8 @@ std::shared_ptr<const Question> question_of(const Node& root, Diagnostics& diagn
   }
   const std::size_t mistakes_before = diagnostics.count();
   const std::filesystem::path file = locate_question(name, diagnostics);
-  const int edition = edition_of(root, diagnostics);
-  auto question = std::make_shared<const Question>(
-      file.empty() ? Question() : read_question(file, diagnostics, edition));
+  auto question = std::make_shared<const Question>(file.empty() ? Question()
+                                                                : read_question(file, diagnostics));
   return diagnostics.count() == mistakes_before ? question : nullptr;
 }
 
@@ -271,10 +262,11 @@ Node scenario_of(const Node& answer,
   const std::size_t mistakes_before = diagnostics.count();
   const Question& question = *request.question;
   const Round& round = question.rounds.at(request.round).second;
-  if (const NodeEntry* const edition = answer.find("edition");
-      edition != nullptr && overrides != Overrides::kAll &&
-      edition->value.mark().origin() == Origin::kSetting) {
-    diagnostics.error(*edition, "a setting cannot change the edition", "use --edition");
+  if (const Node edition = answer.at("edition"); edition && edition.text() != "2") {
+    diagnostics.error(edition,
+                      "expected edition 2 or none, found " +
+                          (edition.is_scalar() ? quote(edition.text()) : "a list or a map"),
+                      "every design gets the full test; remove edition");
   }
   const Node design = question.real ? with_own_names(answer, question) : answer;
   RoundWriter writer(design, request, diagnostics);

@@ -22,9 +22,6 @@ struct RoundRequest {
   std::vector<KeyChange> changes{};  ///< of an experiment; they override those of the round
 };
 
-/// The edition that an answer names, or 1.
-[[nodiscard]] int edition_of(const Node& root, Diagnostics& diagnostics);
-
 /// Reads the question that an answer names. Null if the tree is no answer, or after a mistake.
 [[nodiscard]] std::shared_ptr<const Question> question_of(const Node& root,
                                                           Diagnostics& diagnostics);

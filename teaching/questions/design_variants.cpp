@@ -58,8 +58,8 @@ double repetitions_of(const SystemModel& model, const std::string& key) {
 }
 
 /// The small draws of an operation may form one id together.
-bool is_digit_of_id(const Fact<DrawnRange>& draw, const Question& question) {
-  return question.edition > 1 && draw.value.high - draw.value.low < kIdsLeast &&
+bool is_digit_of_id(const Fact<DrawnRange>& draw) {
+  return draw.value.high - draw.value.low < kIdsLeast &&
          draw.key.find(".set.") != std::string::npos;
 }
 
@@ -76,15 +76,15 @@ void crowd_ranges(const SystemModel& model,
   };
   double ids = 1;
   for (const Fact<DrawnRange>& draw : draws) {
-    ids *= is_digit_of_id(draw, question) ? math::pow(width(draw), repetitions_of(model, draw.key))
-                                          : width(draw);
+    ids *= is_digit_of_id(draw) ? math::pow(width(draw), repetitions_of(model, draw.key))
+                                : width(draw);
   }
   if (request.share_of_records >= 1 || !std::isfinite(ids) ||
       ids < (is_about_ids ? 2 : kIdsLeast)) {
     return;
   }
   const double records = question.real.value().data.value_or(RecordKeys()).items;
-  const bool repeats = question.edition > 1 && records * records / 2 > ids;
+  const bool repeats = records * records / 2 > ids;
   const double left = std::max(
       request.share_of_records * (repeats ? std::min(ids, kIdsForEachRecord * records) : ids), 1.0);
   for (const Fact<DrawnRange>& draw : draws) {
@@ -125,8 +125,7 @@ std::vector<KeyChange> changes_for_round(const ScenarioPlan& design, const Round
       shorten_timers(component.pauses, std::chrono::milliseconds(1), changes);
       std::map<std::string, std::vector<Fact<DrawnRange>>> by_operation;
       for (const Fact<DrawnRange>& draw : component.draws) {
-        by_operation[is_digit_of_id(draw, question) ? draw.key.substr(0, draw.key.find('['))
-                                                    : draw.key]
+        by_operation[is_digit_of_id(draw) ? draw.key.substr(0, draw.key.find('[')) : draw.key]
             .push_back(draw);
       }
       for (const auto& [operation, draws] : by_operation) {

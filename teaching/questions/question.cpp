@@ -23,6 +23,7 @@ namespace napkin::questions {
 namespace {
 
 constexpr std::string_view kRulesFile = "questions/common/rules.yaml";
+constexpr std::string_view kFailoverFile = "questions/common/failover.yaml";
 
 std::filesystem::path locate_shipped(const std::string& name,
                                      const Mark& mark,
@@ -38,6 +39,11 @@ std::filesystem::path locate_shipped(const std::string& name,
                                     : "did you mean " + quote(meant) + "?");
   }
   return file.value_or("");
+}
+
+Node shipped_keys(std::string_view name, Diagnostics& diagnostics) {
+  const auto file = shipped_path(name);
+  return file ? load_file(*file, diagnostics, Origin::kBase) : Node();
 }
 
 bool names_a_file(std::string_view name) {
@@ -141,7 +147,6 @@ void check_time_of_loss(const Round& round, const Node& lose, Diagnostics& diagn
   }
 }
 
-/// `root` has the keys of one edition.
 Question read_rounds(const Node& root, Diagnostics& diagnostics) {
   const std::size_t mistakes_before = diagnostics.count();
   const auto has_mistakes = [&] { return diagnostics.count() != mistakes_before; };
@@ -212,11 +217,11 @@ std::filesystem::path locate_question(const std::string& name) {
   return file;
 }
 
-Question read_question(const std::filesystem::path& file, Diagnostics& diagnostics, int edition) {
+Question read_question(const std::filesystem::path& file, Diagnostics& diagnostics) {
   const std::size_t mistakes_before = diagnostics.count();
   const auto has_mistakes = [&] { return diagnostics.count() != mistakes_before; };
   Node root = load_file(file, diagnostics, Origin::kBase);
-  // The edition of a base would undo the changes of a file that extends it.
+  // The edition_2 of a base would undo the changes of a file that extends it.
   const Node own = root.at("edition_2");
   root = root.is_map() && !has_mistakes() ? with_bases(root, diagnostics) : root;
   if (!has_mistakes() && !is_question(root)) {
@@ -227,26 +232,24 @@ Question read_question(const std::filesystem::path& file, Diagnostics& diagnosti
   if (has_mistakes()) {
     return {};
   }
-  if (const auto rules = shipped_path(kRulesFile)) {
-    root = merge(load_file(*rules, diagnostics, Origin::kBase), root);
+  Node rules = shipped_keys(kRulesFile, diagnostics);
+  if (own.is_map()) {
+    rules = merge(rules, shipped_keys(kFailoverFile, diagnostics));
   }
+  root = merge(rules, root);
   if (const Node later = root.at("edition_2"); later.is_map()) {
-    // A null of its own has so far removed a key only from the editions of its bases.
-    root = without(edition == 2 && own.is_map() ? merge(merge(root, later), own) : root,
-                   {"edition_2"});
+    // A null of its own has so far removed a key only from the edition_2 of its bases.
+    root = without(own.is_map() ? merge(merge(root, later), own) : root, {"edition_2"});
   }
-  Question question =
-      edition > 1 ? read_with_outage(root, diagnostics) : read_rounds(root, diagnostics);
+  Question question = read_with_outage(root, diagnostics);
   question.file = file;
-  question.edition = edition;
-  question.has_own_second_edition = own.is_map();
   return question;
 }
 
-Question read_question(const std::filesystem::path& file, int edition) {
+Question read_question(const std::filesystem::path& file) {
   Diagnostics diagnostics;
   try {
-    Question question = read_question(file, diagnostics, edition);
+    Question question = read_question(file, diagnostics);
     diagnostics.throw_if_any();
     return question;
   } catch (const TooManyMistakes&) {

@@ -128,12 +128,8 @@ struct RealKeys {
 
 void declare(Declaration<RealKeys>& keys);
 
-inline constexpr int kLatestEdition = 2;
-
 struct Question {
   std::filesystem::path file;
-  int edition = 1;
-  bool has_own_second_edition = false;  ///< otherwise both editions have the same rounds
   std::int64_t version = 1;
   std::string name;
   std::string about;
@@ -178,12 +174,10 @@ inline constexpr std::string_view kBudgetRound = "budget";
 
 /// Reads a question over the shipped rules. Reports all mistakes; the question is valid only
 /// without them. The mistakes in its components appear together with an answer.
-[[nodiscard]] Question read_question(const std::filesystem::path& file,
-                                     Diagnostics& diagnostics,
-                                     int edition = 1);
+[[nodiscard]] Question read_question(const std::filesystem::path& file, Diagnostics& diagnostics);
 
 /// Like the function above, but throws ScenarioError.
-[[nodiscard]] Question read_question(const std::filesystem::path& file, int edition = 1);
+[[nodiscard]] Question read_question(const std::filesystem::path& file);
 
 /// The names of the shipped questions, from the simple to the difficult ones.
 [[nodiscard]] const std::vector<std::string>& shipped_questions();

@@ -104,7 +104,7 @@ void declare_rules(Declaration<Question>& keys) {
       .help("the size of the story; answers then state the real fleet");
   keys.key("edition_2", &Question::unused, any_map())
       .optional()
-      .help("keys that differ for an answer with edition: 2");
+      .help("keys that are merged over the question");
   keys.key("prices", &Question::prices, file_beside()).optional().help("a table of prices (CSV)");
 }
 

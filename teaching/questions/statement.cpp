@@ -182,13 +182,11 @@ std::string starting_answer(const questions::Question& question,
     const std::string_view line = take_until(rest, "\n");
     text += line.empty() ? "#\n" : fmt::format("# {}\n", line);
   }
-  return text +
-         fmt::format("napkin: 1\nanswers: {}\n{}name: {}\n\n{}",
-                     yaml_scalar(answers, false),
-                     question.edition > 1 ? fmt::format("edition: {}\n", question.edition) : "",
-                     yaml_scalar(name, true),
-                     question.start.empty() ? empty_design(question)
-                                            : design_in(text_of_answer(question.start)));
+  return text + fmt::format("napkin: 1\nanswers: {}\nname: {}\n\n{}",
+                            yaml_scalar(answers, false),
+                            yaml_scalar(name, true),
+                            question.start.empty() ? empty_design(question)
+                                                   : design_in(text_of_answer(question.start)));
 }
 
 }  // namespace napkin::cli

@@ -251,7 +251,7 @@ task('saved work and links of earlier releases open as drawings', async (_, anot
   }
 });
 
-task('an untouched answer of edition 1 moves to edition 2 with its estimates', async user => {
+task('an untouched answer becomes the present first answer, and keeps its estimates', async user => {
   const [id, text] = ['answers/shortener', 'napkin: 1\nanswers: shortener\n'];
   const work = {id, name: id, origin: 'shipped', text, original: text, seed: '', lesson: '', files: {}, attempts: [],
     estimates: {'How many clicks arrive in a second?': '12k'}};
@@ -259,7 +259,7 @@ task('an untouched answer of edition 1 moves to edition 2 with its estimates', a
     {[`napkin.work.${id}`]: JSON.stringify(work)});
   await user.begin('URL shortener');
   await user.see('.guess p', 'Right');
-  assert.match(await user.text(), /^edition: 2$/m);
+  assert.match(await user.text(), /^entry: /m);
 });
 
 task('each new answer and its question are those of napkin init', async user => {
@@ -276,8 +276,8 @@ task('each new answer and its question are those of napkin init', async user => 
       assert.ok(letters(expected).includes(letters(text)), `${name}: ${text}`);
     }
   }
-  await user.openFiles({'old.yaml': 'napkin: 1\nanswers: shortener\n'});
-  await user.see('#question', 'a 25th of this load');
+  await user.openFiles({'bare.yaml': 'napkin: 1\nanswers: shortener\n'});
+  await user.see('#question', 'State the real fleet');
 });
 
 task('a lost round plays on the drawing', async user => {

@@ -10,7 +10,6 @@ async function passes(user, name) {
   const verdict = await user.judge();
   assert.equal(verdict, 'Met',
     `${await user.page.locator('#verdicts, #mistakes').allInnerTexts()}${await user.text()}`);
-  assert.match(await user.text(), /^edition: 2$/m);
   await user.look(`${name}_passed`);
 }
 

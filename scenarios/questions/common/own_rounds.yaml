@@ -1,4 +1,4 @@
 # The base of a question whose rounds have another order than those of rounds.yaml.
 napkin: 1
-extends: real_size.yaml
+extends: rounds.yaml
 rounds: null

@@ -3,7 +3,15 @@
 #   fast        latency and errors while nothing fails
 #   right       the checks of the answers
 #   recovered   errors from the time `back` on
+#
+# It also gives `real`, and the parameter `times`: the story's load divided by that of a round.
 napkin: 1
+extends: failover.yaml
+
+scale: >-
+  State the real fleet for this story. Small runs judge its data and its faults, and measure the work of each request.
+  The judge calculates the real size from them. There, no part may be more than 80% busy.
+  After the loss of a server or a zone, the remaining servers must carry the peak, and may be 100% busy.
 
 params:
   reads: 1              # factors of the ordinary load
@@ -34,6 +42,7 @@ rounds:
   peak:
     title: The peak
     about: Three times the load.
+    times: "{times}"
     params: {reads: 3, writes: 3}
     expect: ["{fast}", "{right}"]
     hints:
@@ -41,6 +50,8 @@ rounds:
       - Add cores or servers to that part, or send it less work.
   hot_key:
     title: A hot key
+    times: "{times}"
+    hot: true
     params: {hot: 1}
     expect: ["{fast}", "{right}"]
   parts:
@@ -88,28 +99,9 @@ rounds:
   growth:
     title: Growth
     about: Twice the reads, and six times the writes.
+    times: "{times}"
     params: {reads: 2, writes: 6}
     expect: ["{fast}", "{right}"]
     hints:
       - A cache does not take writes off a store, and each replica applies all writes.
       - Shards or more nodes share the writes.
-
-# A question with this edition also gives `real`, and the parameter `times`: the story's load divided by that of a round.
-edition_2:
-  scale: >-
-    State the real fleet for this story. Small runs judge its data and its faults, and measure the work of each request.
-    The judge calculates the real size from them. There, no part may be more than 80% busy.
-    After the loss of a server or a zone, the remaining servers must carry the peak, and may be 100% busy.
-  rounds:
-    peak: {times: "{times}"}
-    hot_key: {times: "{times}", hot: true}
-    growth: {times: "{times}"}
-    years:
-      title: After all years
-      about: >-
-        All timers have ended, many random ids are taken, and old data is read. The disks must hold the data of all years.
-      years: true
-      params: {audit: 1}
-      expect: "{right}"
-      hints: ["In this round, each wait and each ttl ends within a second. The data must outlive them.",
-              "A random id is as likely to be taken as after all years."]

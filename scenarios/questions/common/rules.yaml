@@ -41,21 +41,3 @@ reserved: [belongs_to, machine, region, regions, cores_max, on_demand, bandwidth
 at_least: {fail_over_after: 1s, heartbeat_every: 50ms, heartbeat: 100ms, lag_max: 1s}
 
 run: {seed: 1, budget: {events: 10M}}
-
-# These defaults also replace the values of a product. They stand for a team that runs it with an automatic failover.
-edition_2:
-  kinds:
-    queue: {defaults: {fail_over_after: 2s, lag_max: 2s, flush_every: 0s, restart_takes: 0s}}    # Kafka's own flush loses messages in a power cut
-    sql: {defaults: &operated {fail_over_after: 2s, acknowledge_timeout: 4.2s, fencing: true}}
-    codes: {defaults: *operated}
-    columns: {defaults: *operated}
-    counters: {defaults: *operated}
-    idempotency_keys: {defaults: *operated}
-    journal: {defaults: *operated}
-    ledger: {defaults: *operated}
-    limits: {defaults: *operated}
-    lists: {defaults: *operated}
-    members: {defaults: *operated}
-    snowflake: {defaults: *operated}
-    sorted_sets: {defaults: *operated}
-    tickets: {defaults: *operated}

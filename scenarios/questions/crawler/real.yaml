@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../napkin.schema.json
 napkin: 1
 answers: crawler
-edition: 2
 name: Reference design
 
 entry: {submit: front, tick: crawlers}

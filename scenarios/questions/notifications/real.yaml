@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../napkin.schema.json
 napkin: 1
 answers: notifications
-edition: 2
 name: Reference design
 
 entry: front

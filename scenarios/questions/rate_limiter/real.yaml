@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../napkin.schema.json
 napkin: 1
 answers: rate_limiter
-edition: 2
 name: Reference design
 
 entry: gate

@@ -238,6 +238,25 @@ class Teachers(WithQuestion):
         self.assertEqual(rows, [("class/ada.yaml", "met", "met", ""), ("class/bo.yml", "missed", "missed", ""),
                                 ("class/cy.yaml", "", "", "class/cy.yaml:9:")])
 
+    def test_only_a_question_with_edition_2_has_the_short_failover(self):
+        self.write("plain.yaml", ANSWER.replace(", fail_over_after: 1s", ""))
+
+        def crash(*options):
+            done = subprocess.run([NAPKIN, "judge", "plain.yaml", "--round", "crash", "--json", *options],
+                                  cwd=self.folder, capture_output=True, text=True, check=False)
+            return json.loads(done.stdout)["rounds"][0]["fingerprint"]
+
+        operated = crash(*(f"--set=likes.{one}"
+                           for one in ("fail_over_after=2s", "acknowledge_timeout=4.2s", "fencing=true")))
+        self.assertNotEqual(crash(), operated)
+        self.write("likes.yaml", QUESTION + "edition_2: {}")
+        self.assertEqual(crash(), operated)
+
+    def test_the_list_has_each_shipped_question(self):
+        files = (pathlib.Path(__file__).resolve().parents[3] / "scenarios/questions").glob("*.yaml")
+        self.assertCountEqual(re.findall(r"^  (\w+) ", self.ends(0, "list", "questions"), flags=re.M),
+                              [file.stem for file in files])
+
     def test_a_question_without_a_first_answer_gets_one(self):
         self.ends(0, "init", "mine", "--question", "likes.yaml")
         self.assertIn("# Count the likes.", (self.folder / "mine.yaml").read_text())

@@ -54,20 +54,17 @@ class RealSize(WithDesigns):
         self.assert_busiest(judged, "db", (VIEWS * 0.001 + SAVES * 0.002) / 16)
         self.assertIn("Without cache", judged["text"])
         self.assertIn("lost cache server", judged["hints"][0])
-        self.wins("one_cache", "parts", "--edition=1")
 
     def test_two_zones_carry_the_peak(self):
         judged = self.lost("five_servers", "zone")
         self.assert_busiest(judged, "web", WEB_CORES / 48)
         self.assertIn("servers that remain", judged["hints"][0])
         self.wins("five_servers", "zone", "--set=web.replicas=6")
-        self.wins("five_servers", "zone", "--edition=1")
 
     def test_random_bits_repeat_within_ten_years(self):
         judged = self.lost("time_and_random", "years")
         self.assertIn("An id was given out twice", judged["text"])
         self.assertIn("Random bits", judged["hints"][0])
-        self.assertEqual({one["verdict"] for one in self.rounds("time_and_random", "--edition=1")}, {"met"})
 
     def test_codes_repeat_however_they_are_drawn(self):
         for design in "drawn_letters", "long_random_codes", "two_draws":
@@ -77,7 +74,6 @@ class RealSize(WithDesigns):
         judged = self.lost("small_bloom", "peak")
         self.assertRegex(judged["text"], "seen would be full after .* expected")
         self.assertIn("seen has room", judged["hints"][0])
-        self.wins("small_bloom", "peak", "--edition=1")
 
     def test_a_saturated_run_is_not_multiplied(self):
         self.napkin("init", "start", "--question", "millions")
@@ -128,11 +124,11 @@ class Words(WithDesigns):
     def test_a_teacher_can_keep_change_or_remove_the_checks(self):
         shutil.copytree(HERE.parents[2] / "scenarios/questions", self.folder / "questions")
         own = "napkin: 1\nextends: questions/ids.yaml\nrounds: {answers: {hints: [Of the round.]}}\n"
-        for edition, hint in (("", "Of the round."), ("edition_2: {}", "Random ids"),
+        for change, hint in (("", "Random ids"), ("checks: null", "Of the round."),
                               ("edition_2: {checks: {random_ids: {hints: [Of the check.]}}}", "Of the check."),
                               ("edition_2: {checks: null}", "Of the round.")):
-            with self.subTest(edition):
-                (self.folder / "own.yaml").write_text(own + edition, encoding="utf-8")
+            with self.subTest(change):
+                (self.folder / "own.yaml").write_text(own + change, encoding="utf-8")
                 self.assertIn(hint, self.lost("uuids", "answers", "--question=own.yaml")["hints"][0])
 
 
@@ -150,7 +146,6 @@ budget: $500
 """
 COUNTER = """napkin: 1
 answers: likes.yaml
-edition: 2
 entry: web
 components:
   web: {kind: service, on: {like: [%s], count: [{call: likes.read, as: sum}, {return: ok, value: sum}]}}
@@ -161,9 +156,9 @@ components:
 class Outages(WithDesigns):
     def test_the_first_hint_names_the_step(self):
         for design, name, hint in (
-                ("assume_paid", "away", r"bank.charge fails, shop.pay goes on .* ignore_failure \(line 14\)"),
+                ("assume_paid", "away", r"bank.charge fails, shop.pay goes on .* ignore_failure \(line 13\)"),
                 ("buyer_as_key", "answers", "a buyer makes several"),
-                ("gives_up", "away", r"jobs gives a message for sender.send up after its attempts \(line 21\)"),
+                ("gives_up", "away", r"jobs gives a message for sender.send up after its attempts \(line 20\)"),
                 ("no_backoff", "away", "after a pause of 0s, because of its retry_delay"),
                 ("fail_closed", "away", "buckets.take fails, gate.allow answers rate_limited, because of otherwise"),
                 ("confirm_first", "away", "web.create replies with respond .* before db.write"),
@@ -205,7 +200,7 @@ class Outages(WithDesigns):
         careless = "{call: likes.add, on: {time_out: [{return: ok}]}}"
         self.assertEqual(self.names_of_rounds(asks, careless), without | {"away": "missed"})
         self.assertIn("ends with time_out", self.lost("counter", "away")["hints"][0])
-        self.assertEqual(self.names_of_rounds(asks, careless, "--edition=1"), without)
+        self.assertIn("away", self.names_of_rounds(LIKES.replace("rounds: {", "rounds: {away: {}, "), careless))
         for edition in "", "edition_2: {}", "edition_2: {rounds: {away: null}}":
             self.assertEqual(self.names_of_rounds(LIKES + edition, careless), without, edition)
 

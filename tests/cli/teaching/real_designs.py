@@ -1,10 +1,10 @@
 """real_designs.py NAPKIN day|reference|all|hints QUESTION SEED...
 
-In edition 2, the reference passes, and needs each of its main ideas.
+The reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
 A wrong design also has `hint`, a pattern of its first hint, which must be about its own flaw.
 A change with `round: all` is another right design, which must pass each round.
-A change with `corrected: true` guards the correction of a wrong result, so CI must judge it.
+A change with `corrected: true` guards the correction of a wrong result, or a checker, so CI must judge it.
 A change with `search: false` tests only its round and its first hint. The search for a last hint can take a minute.
 A comment in the question lists the promises of its story as "PROMISE | ROUND | DESIGN". Each of these designs must be a
 change that misses this round, or a file in flawed/ that named_flaws.py judges in it.
@@ -75,7 +75,7 @@ def mistakes_of_hints(case, seed):
 
 def mistakes_of_reference(seed):
     verdict = judge("reference.yaml", "--seed", seed)
-    assert verdict["edition"] == 2 and len(verdict["grades"]) == 4, verdict
+    assert len(verdict["grades"]) == 4, verdict
     assert "away" in [one["name"] for one in verdict["rounds"]], verdict
     assert 0.9 * verdict["par"] < verdict["cost"] <= verdict["par"] < verdict["budget"], verdict
     yield from (f"the reference, {one['name']}: {one['text']}" for one in verdict["rounds"] if one["verdict"] != "met")

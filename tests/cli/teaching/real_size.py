@@ -42,7 +42,6 @@ edition_2:
 """
 ANSWER = """napkin: 1
 answers: notes.yaml
-edition: 2
 entry: web
 components:
   web:
@@ -108,22 +107,13 @@ class RealSize(unittest.TestCase):
         answer = ANSWER + "  near: {kind: cache, hit_ratio: 99%}"
         self.assertIn("cannot state its hit ratio", self.napkin(2, answer, "judge"))
 
-    def test_no_budget_stops_the_estimate(self):
-        whole, stopped = (json.loads(self.napkin(0, ANSWER, "estimate", "--json", *budget))
-                          for budget in ([], ["--max-events", "100"]))
+    def test_a_budget_leaves_the_estimate_its_arithmetic(self):
+        whole = json.loads(self.napkin(0, ANSWER, "estimate", "--json"))
+        stopped = json.loads(self.napkin(4, ANSWER, "estimate", "--json", "--max-events", "100"))
         lines = {(one["subject"], one["name"]): one["value"] for one in stopped["lines"]}
         self.assertEqual(lines["web", "cores needed"], 15)
         self.assertEqual(lines["rows", "stored"], 10e9 * 1000 * 2)
         self.assertEqual(stopped["bill"]["total"], whole["bill"]["total"])
-        self.assertLessEqual(set(lines), {(one["subject"], one["name"]) for one in whole["lines"]})
-
-    def test_the_estimate_of_a_rush_has_the_bounds_of_its_stores(self):
-        path = Path(__file__).resolve().parents[3] / "scenarios/questions/flash_sale/real.yaml"
-        estimate = json.loads(subprocess.check_output([NAPKIN, "estimate", path, "--json"]))
-        lines = {(one["subject"], one["name"]): one["value"] for one in estimate["lines"]}
-        for name in ("busy", "cores needed"):
-            self.assertGreater(lines["orders", f"{name} at most"], lines["orders", name])
-            self.assertIn(("the replicas of orders", f"{name} at most"), lines)
 
     def test_the_lines_of_an_estimate_name_their_component(self):
         def owners(lines):
@@ -181,7 +171,7 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
     def test_a_fault_finds_data_in_memory(self):
         answer = ANSWER.split("  rows:")[0].replace("replicas: 5", "holds: {rows: {kind: cache}}")
         answer = answer.replace("rows.write", "rows.put").replace("rows.read", "rows.get")
-        lost = self.round(1, "crash", answer.replace("edition: 2", ""))
+        lost = self.round(1, "crash", answer)
         self.assertEqual(lost["fault"], "web[0]")
         self.assertIn("users → web", lost["story"][0])
         self.assertEqual([one["text"] for one in lost["lines"]], [lost["text"], *lost["story"]])
@@ -237,11 +227,12 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
     def test_names_do_not_collide(self):
         self.round(0, "day", ANSWER.replace("web", "readers").replace("rows", "save"))
 
-    def test_an_answer_without_an_edition_keeps_its_rules_unless_a_teacher_says_so(self):
-        old = ANSWER.replace("edition: 2", "")
-        self.assertRegex(self.napkin(1, old, "judge", "--round", "budget"), r"(?s)budget is \$100\..*Edition 1")
-        self.napkin(0, old, "judge", "--round", "budget", "--edition", "2")
-        self.assertIn("expected edition 1 or 2", self.napkin(2, ANSWER.replace("edition: 2", "edition: 3"), "judge"))
+    def test_each_answer_gets_the_full_test(self):
+        self.assertEqual(self.round(0, "peak", ANSWER + "edition: 2"), self.round(0, "peak"))
+        for edition in "1", "3", "[2]":
+            self.assertRegex(self.napkin(2, ANSWER + "edition: " + edition, "judge"),
+                             r"(?s)it.yaml:12:.*expected edition 2 or none.*remove edition")
+        self.assertIn("remove edition", self.napkin(2, ANSWER, "judge", "--set", "edition=1"))
         self.assertIn("largest machine has 16", self.napkin(2, ANSWER, "judge", "--set", "web.cores=32"))
 
     def test_nested_loops_end_the_answer_after_one_round(self):

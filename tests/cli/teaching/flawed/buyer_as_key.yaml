@@ -1,7 +1,6 @@
 # Wrong: the bank takes the second payment of a buyer for a repeat of the first.
 napkin: 1
 answers: payments
-edition: 2
 name: buyer_as_key
 
 entry: front

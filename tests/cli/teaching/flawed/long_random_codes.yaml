@@ -1,6 +1,5 @@
 napkin: 1
 answers: shortener
-edition: 2
 entry: web
 components:
   web:

@@ -1,6 +1,5 @@
 napkin: 1
 answers: ids
-edition: 2
 entry: web
 components:
   web:
