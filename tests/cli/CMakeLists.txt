@@ -272,6 +272,8 @@ add_test(NAME CommandLine.JobOfTheReadmeJudgesAScenario
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/ci_job.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ManualIsCurrentAndItsLinksWork
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME CommandLine.DoesWhatItsManualSays
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/quoted_sentences.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.CommandsOfTheManualRun
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.SlowCommandsOfTheManualRunToTheEnd
