@@ -1,7 +1,5 @@
 #include "sim/compile/reference_checks.h"
 
-#include <algorithm>
-#include <cmath>
 #include <map>
 #include <set>
 
@@ -28,7 +26,6 @@ class ReferenceChecker {
       for (const Profile::Call& call : operation.calls) {
         check_keys(part, call);
         check_shards(part, call);
-        check_range_of_ids(part, operation, call);
       }
     }
     for (const PartReference& reference : part.plan.profile.rows_of) {
@@ -74,55 +71,6 @@ class ReferenceChecker {
           call.all_shards,
           fmt::format("{} ({}) takes no call to all shards", quote(callee->name), callee->kind),
           "remove shards, or call a component of the kind sql");
-    }
-  }
-
-  /// True if the server that makes this call keeps a range of ids, and takes one for each call.
-  static bool keeps_range(const ScenarioPlan::Part& part,
-                          const Profile::Operation& operation,
-                          const Profile::Call& call,
-                          const Profile::Operation& called) {
-    return called.id_span > 0 && call.counting.evident >= called.id_span && call.is_awaited &&
-           !call.has_keys && !part.plan.profile.load && !operation.forwards_reply;
-  }
-
-  /// Warns if a call gets one id, although steps may take that id for the first one of a range.
-  void check_range_of_ids(const ScenarioPlan::Part& part,
-                          const Profile::Operation& operation,
-                          const Profile::Call& call) {
-    if (std::isfinite(std::min(call.counting.evident, call.counting.possible))) {
-      std::set<const Profile::Operation*> seen;
-      check_source_of_id(part, operation, call, call.counting.possible, call.counting, seen);
-    }
-  }
-
-  /// Steps may count on by `distance` from the reply of `call`. If `counting` is evident, the
-  /// search goes on in the callee, whose reply may be an id that it has fetched.
-  void check_source_of_id(const ScenarioPlan::Part& part,
-                          const Profile::Operation& operation,
-                          const Profile::Call& call,
-                          double distance,
-                          const Profile::Counting& counting,
-                          std::set<const Profile::Operation*>& seen) {
-    const Profile::Operation* const called = find_operation(part, call.to);
-    if (called == nullptr) {
-      return;
-    }
-    if (distance < called->id_span && keeps_range(part, operation, call, *called)) {
-      diagnostics_.warn(
-          {call.to.text(), call.to.node.mark(), call.to.node},
-          fmt::format("{} returns one id, and asks its server only for a new range. If the steps "
-                      "divide a range themselves, or skip calls to imitate one, give {} "
-                      "step: {:.0f} and no range",
-                      call.to.text(),
-                      call.to.component,
-                      called->id_span));
-    }
-    if (std::isfinite(counting.evident) && seen.insert(called).second) {
-      for (const Profile::Call& inner : called->calls) {
-        check_source_of_id(
-            *find_callee(part, call.to), *called, inner, counting.evident, counting, seen);
-      }
     }
   }
 

@@ -154,15 +154,6 @@ struct Profile {
     double share = 1;  ///< of its time, for which the parent waits
   };
 
-  /// The least distances by which steps count on from the number in a reply, as in `first + 1`.
-  /// A distance below `Operation::id_span` leads to another id of the same range.
-  struct Counting {
-    /// The steps use several such numbers in the same way.
-    double evident = std::numeric_limits<double>::infinity();
-    /// The steps may count on, or may need only the one number. 0 if the distance is unknown.
-    double possible = std::numeric_limits<double>::infinity();
-  };
-
   /// A call that a request causes.
   struct Call {
     CallReference to;
@@ -187,8 +178,7 @@ struct Profile {
     std::string reply_name{};  ///< by which steps refer to its reply
     double reply_passed = 0;   ///< the share of the operation's replies that have its reply's size
     bool has_unknown_bytes = false;  ///< a formula gives them, and not the size of a reply
-    Counting counting{};
-    double written_times = 1;  ///< as for `Work`
+    double written_times = 1;        ///< as for `Work`
   };
 
   /// Steps that one request repeats, or does at the same time.
@@ -249,7 +239,6 @@ struct Profile {
     std::optional<Law> reply_sizes{};  ///< if one distribution gives `reply_bytes`
     /// A server that calls it sends a message only for this share of its calls.
     double asked_share = 1;
-    double id_span = 0;  ///< from the first id of a range to that of the next; 0 without ranges
     std::vector<Burst> bursts{};
     std::vector<Work> replies{};  ///< those that steps give a size; `time` has their bytes
     double fail_share = 0;        ///< of the requests, which its own steps fail by chance

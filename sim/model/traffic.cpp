@@ -205,10 +205,8 @@ Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate, bool settles) : pla
         callee.share *=
             static_cast<double>(operations_[callee.operation].part->plan.profile.shards);
       }
-      const Profile::Operation& called = *operations_[callee.operation].profile;
-      if (!operation.part->plan.profile.load && !operation.profile->forwards_reply &&
-          call.counting.evident >= called.id_span) {
-        callee.share *= called.asked_share;
+      if (!operation.part->plan.profile.load && !operation.profile->forwards_reply) {
+        callee.share *= operations_[callee.operation].profile->asked_share;
       }
     }
   }

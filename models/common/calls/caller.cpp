@@ -44,25 +44,17 @@ ConnectionKeys pool_of_client(ConnectionKeys keys, const Component& callee) {
   return keys;
 }
 
-/// The host of users stands for many devices, which share no range. Steps that evidently count
-/// through a range need a whole one for each call.
-std::unique_ptr<IdRanges> id_ranges_of(Host& host,
-                                       const Component& callee,
-                                       Profile::Counting counting) {
+/// The host of users stands for many devices, which share no range.
+std::unique_ptr<IdRanges> id_ranges_of(Host& host, const Component& callee) {
   const auto* const servers = dynamic_cast<const structures::StructureServers*>(&callee);
-  return servers != nullptr && servers->id_range().ids > 1 && host.options().in_data_centre &&
-                 counting.evident >= servers->id_range().span()
+  return servers != nullptr && servers->id_range().ids > 1 && host.options().in_data_centre
              ? std::make_unique<IdRanges>(host, servers->id_range())
              : nullptr;
 }
 
 }  // namespace
 
-Caller::Caller(Host& host,
-               CallTarget target,
-               const PolicyKeys& policy,
-               RandomStream random,
-               Profile::Counting counting)
+Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomStream random)
     : host_(host),
       target_(target),
       client_(host, *target.component, policy.client),
@@ -109,7 +101,7 @@ Caller::Caller(Host& host,
   if (policy_.tcp && !stays_on_device_) {
     writes_.emplace(host_, *policy_.tcp);
   }
-  ids_ = id_ranges_of(host_, *target.component, counting);
+  ids_ = id_ranges_of(host_, *target.component);
   is_plain_ = is_plain_ && !ids_;
   make_guards();
   pools_by_server_ = pool_ != nullptr && pool_->is_by_server() && !policy_.hedge_after &&

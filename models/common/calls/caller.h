@@ -23,12 +23,8 @@ namespace napkin::components {
 /// of the host chooses the server of each attempt, if possible not the one that failed last.
 class alignas(64) Caller {
  public:
-  /// `host` and the target's component must outlive it. `counting` is that of the calling steps.
-  Caller(Host& host,
-         CallTarget target,
-         const PolicyKeys& policy,
-         RandomStream random,
-         Profile::Counting counting = {});
+  /// `host` and the target's component must outlive it.
+  Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomStream random);
 
   /// Awaitable: the reply, or the failure of the last attempt. Each attempt waits for `timeout`,
   /// and at most until the deadline of the request. The server learns only of the deadline.

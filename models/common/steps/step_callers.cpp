@@ -32,8 +32,7 @@ StepRunner::StepRunner(Host& host,
         std::make_unique<Caller>(host_,
                                  directory.resolve(*step->call),
                                  step->policy,
-                                 RandomStream(host.region().seed(), host.name(), purpose),
-                                 program_.countings.at(step)));
+                                 RandomStream(host.region().seed(), host.name(), purpose)));
     if (step->all_shards) {
       dynamic_cast<ShardedCallee&>(*callers_.back()->target().component).share_map_with(host_);
     }

@@ -2,7 +2,6 @@
 #include <cmath>
 #include <map>
 
-#include "models/common/steps/reply_counting.h"
 #include "models/common/steps/step.h"
 #include "sim/component/constant_keys.h"
 
@@ -18,7 +17,6 @@ using Variables = std::map<std::string, std::optional<Law>>;
 /// How often a request comes to a step.
 struct Reach {
   Variables* variables = nullptr;
-  const ReplyCountings* countings = nullptr;
   double times = 1;
   bool certain = true;
   std::size_t lane = 0;
@@ -296,9 +294,6 @@ void add_call(const Step& step,
   call.has_unknown_bytes = step.bytes && !step.bytes->law && !call.passes_bytes &&
                            !name_in_bytes(step).ends_with(".bytes");
   reach.set_key(step, call);
-  if (step.call) {
-    call.counting = reach.countings->at(&step);
-  }
   if (!step.changes.empty()) {  // their keys count instead; a new value may be an insert
     const auto named = std::ranges::find_if(step.changes, [](const ChangeKeys& change) {
       return constant_of(change.key.law) && (change.add || !change.table);
@@ -448,8 +443,7 @@ std::size_t count_written(const Steps& steps) {
 Profile::Operation operation_of(const std::string& name, const Steps& steps) {
   Profile::Operation operation{.name = name, .precision = Precision::kTimes};
   Variables variables;
-  const ReplyCountings countings = countings_in(steps);
-  add(steps, {&variables, &countings}, operation);
+  add(steps, {&variables}, operation);
   return operation;
 }
 

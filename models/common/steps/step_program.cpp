@@ -49,7 +49,6 @@ class StepCompiler {
 
   StepProgram compile(const Steps& steps) {
     program_.actions = prepare(steps);
-    program_.countings = countings_in(steps);
     program_.variables = scope_.variables();
     program_.replies = scope_.replies();
     program_.reads_clock = scope_.reads_clock();

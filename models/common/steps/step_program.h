@@ -6,7 +6,6 @@
 #include <vector>   // vector
 
 #include "models/common/embedded/holds.h"
-#include "models/common/steps/reply_counting.h"
 #include "models/common/steps/step.h"
 #include "models/common/steps/step_number.h"
 
@@ -90,7 +89,6 @@ struct StepProgram {
   std::vector<const Step*> blocks;    ///< likewise; and the calls that are not in `calls`
   /// Replies that formulas use as numbers. The reply of a held structure is already checked.
   std::vector<Profile::NumberUse> number_uses;
-  ReplyCountings countings;
 };
 
 /// Values that steps may read like variables, and that may change while the component runs.

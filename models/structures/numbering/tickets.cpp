@@ -62,9 +62,7 @@ void declare(Declaration<Tickets::Options>& keys) {
 void declare(Operations<Tickets>& operations) {
   operations.add("next", &Tickets::next)
       .returns(Result::kNumber)
-      .help(
-          "returns a new id, which is the first of a new range for steps that count on from it; "
-          "conflict if all ids are used");
+      .help("returns a new id; conflict if all ids are used");
 }
 
 const StructureRegistration<Tickets> registration;

@@ -45,7 +45,18 @@ def concurrent_calls_fetch_one_range(napkin):
     near(booked, 2000, 2)
 
 
-CASES = (range_of_tickets_saves_calls, crash_loses_a_range_and_repeats_no_id, concurrent_calls_fetch_one_range)
+def arithmetic_on_an_id_keeps_the_range(napkin):
+    """Each of two servers needs 1,000 ids, or ten ranges. The ids are even, so id + 1 is free."""
+    file = orders(100, step=2, first=2)
+    file["components"]["web"]["on"]["order"].append({"call": "orders.add", "key": "id + 1"})
+    calls, twice, booked, _ = values(answer(napkin, file))
+    near(calls, 20, 2)
+    near(booked, 4000, 4)
+    assert twice == 0, twice
+
+
+CASES = (range_of_tickets_saves_calls, crash_loses_a_range_and_repeats_no_id, concurrent_calls_fetch_one_range,
+         arithmetic_on_an_id_keeps_the_range)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))
