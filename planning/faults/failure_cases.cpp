@@ -139,9 +139,6 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
         }
       }
       add_instances(part.name, steps, instances);
-      if (part.spares_first_server() && instances.size() > first + 1) {
-        instances.erase(instances.begin() + static_cast<std::ptrdiff_t>(first));
-      }
       if (instances.size() > first) {
         std::vector<std::string> busiest = busiest_addresses(healthy, part.name);
         if (part.plan.profile.are_instances_interchangeable && instances.size() > first + kFleet) {

@@ -55,7 +55,6 @@ std::string one_server_of(const Fault& fault, const ScenarioPlan& plan) {
     return find_in(step.roles, "primary") != nullptr;
   };
   const auto server = [&](std::int64_t number) {
-    number += part->spares_first_server() ? 1 : 0;
     std::string address = part->name;
     for (const InstanceStep& step : steps) {
       const std::int64_t count = is_role(step) ? 1 : std::max<std::int64_t>(step.count, 1);

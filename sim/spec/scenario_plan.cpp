@@ -7,13 +7,8 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
-#include "sim/scenario/zone_nodes.h"
 
 namespace napkin {
-
-bool ScenarioPlan::Part::spares_first_server() const {
-  return has_node_in_each_zone(node);
-}
 
 const ScenarioPlan::Part* ScenarioPlan::find_part(std::string_view name) const {
   return find_in(parts, name, &Part::name);

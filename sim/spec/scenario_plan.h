@@ -45,10 +45,6 @@ struct ScenarioPlan {
 
     /// Its place in the file.
     [[nodiscard]] const Mark& mark() const { return node.mark(); }
-
-    /// True if its product has given it a server in each zone. napkin's own faults spare the first
-    /// one, because a command that names only that one means the whole product.
-    [[nodiscard]] bool spares_first_server() const;
   };
 
   /// A part that gets some of the calls to a component.

@@ -28,16 +28,16 @@ class ManagedBalancer(Answers):
         self.assertEqual(self.nodes("regions.eu.zones=1"), (2, False))
         self.assertEqual(self.nodes("timeline=[{at: 5s, kill: 'lb[2]'}]"), (3, False))
 
-    def test_a_size_or_the_first_node_keeps_its_meaning(self):
+    def test_only_replicas_changes_its_size(self):
         self.assertEqual(self.nodes("lb.replicas=1"), (1, True))
         self.assertEqual(self.nodes("lb.replicas=5"), (5, False))
-        self.assertEqual(self.nodes("timeline=[{at: 5s, kill: 'lb[0]'}]"), (1, True))
+        self.assertEqual(self.nodes("timeline=[{at: 5s, kill: 'lb[0]'}]"), (3, False))
 
     def test_the_loss_of_one_server_is_that_of_one_node(self):
         self.napkin(0, "run --kill lb", MANAGED, "expect=[error_rate(view) < 5%]")
-        answer = self.napkin(None, "plan --survive lb --json", MANAGED)
-        self.assertIn("lb[1]", answer)
-        self.assertNotIn('kill: \\"lb[0]', answer)
+        self.napkin(0, "run", MANAGED, "timeline=[{at: 5s, kill: 'lb[0]'}]", "expect=[error_rate(view) < 5%]")
+        self.napkin(1, "run", MANAGED, "timeline=[{at: 5s, kill: lb}]", "expect=[error_rate(view) < 5%]")
+        self.assertIn("lb[0]", self.napkin(None, "plan --survive lb --json", MANAGED))
 
 
 if __name__ == "__main__":
