@@ -199,8 +199,6 @@ local strings = library("string.", string, "byte char len lower reverse sub uppe
 getmetatable("").__index = strings
 for name in string.gmatch("coroutine debug io os package require utf8", "%S+") do _G[name] = true end
 
-_G.print = nil  -- If the script has a variable of this name, it begins as nil.
-
 return library("", _G, "assert error ipairs rawequal rawget rawlen rawset tonumber type", {
   getmetatable = get_written, hash = own.hash, next = ordered_next, pairs = ordered_pairs, print = print,
   report = own.report, setmetatable = set_index, string = strings, tostring = plain_text,

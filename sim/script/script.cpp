@@ -159,12 +159,6 @@ std::optional<Sandbox::Failure> Script::load() {
   lua_State* const state = sandbox_.state();
   push_value(state, source_->with);
   lua_setfield(state, kGlobalsOfScript, "with");
-  for (const char* const name : {"print", "report"}) {  // released scripts expect nil there
-    if (source_->names.own_globals.contains(name)) {
-      lua_pushnil(state);
-      lua_setfield(state, kGlobalsOfScript, name);
-    }
-  }
   sandbox_.lend_instructions(kInstructionsOfStart);
   return sandbox_.load(source_->text);
 }

@@ -200,9 +200,9 @@ class Telling(Scripts):
                             "web.on.page=[{work: 10ms}]", "expect=[p99(page) < 1s]")
         self.assertIn('"1": The objectives hold, but web is 97% busy', table)
 
-    def test_the_names_of_a_released_script_stay_its_own(self):
-        for script in ("report = report or {n = 1}\nfunction admit() return report.n == 1 end",
-                       "function admit() if not report then a, report = 1, 2 end return report == 2 end",
+    def test_a_script_may_give_a_name_of_napkin_its_own_meaning(self):
+        for script in ("local real = report\nreport = function() real('n', 1) end\n"
+                       "function admit() report() return true end",
                        "function report(x) return x end\nfunction admit() return report(true) end",
                        "function finished(a, b) assert(b == nil) return true end\n"
                        "function admit() return finished(1) end"):
