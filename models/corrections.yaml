@@ -49,6 +49,7 @@ scenarios:
     write: *population
   - {in: clients, match: {closed|closed_loop: *closed}, write: *population}
   - {in: clients, match: {count|users: "{n:count}", think|think_time: "{t}"}, write: *population}
+  - {in: clients, match: {think: "{t}"}, write: {think_time: "{t}"}}
   - {in: clients, match: {every|interval|period: "{t:duration}"}, write: {arrivals: {every: "{t}"}}}
   - in: clients
     match: {connections|sockets|sessions|devices|clients: "{n:count}", think|think_time|interval|every: "{t}", "protocol|transport?": "{p}"}
@@ -523,7 +524,13 @@ scenarios:
     match: {target|service|scales|scale: "{c:service}", "metric?": cpu|utilisation|utilization}
     write: {watch: "utilisation({c})", change: "{c}.replicas"}
 
+  # Stations
+  - {in: station, match: {admit: "{n}"}, write: {requests_max: "{n}"}}
+  - {in: station, match: {wait_as: "{name}"}, write: {record_wait_as: "{name}"}}
+  - {in: station, match: {levels: "{n}"}, write: {occupancy_levels: "{n}"}}
+
   # Caches and CDNs
+  - {in: cache cdn, match: {renew: "{v}"}, write: {renew_on_read: "{v}"}}
   - {in: cache cdn, match: {hit_ratio: "{s:number}"}, write: {hit_ratio: "{s * 100}%"}}
   - in: cache
     match: {keys|keyspace|working_set|popularity: "{v}"}

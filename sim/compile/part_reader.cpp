@@ -10,12 +10,10 @@
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/displaced_keys.h"
 #include "sim/compile/machine_placement.h"
 #include "sim/compile/places.h"
 #include "sim/compile/reference_checks.h"
 #include "sim/compile/region_spread.h"
-#include "sim/compile/replaced_times.h"
 #include "sim/compile/written_component.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
@@ -223,10 +221,7 @@ class PartReader {
                            std::ranges::any_of(part.node.entries(), is_of_product);
          has_shrunk;) {
       const std::size_t before = extent_of(part.node).nodes;
-      const std::vector<Diagnostic> refusals = mistakes_in(part.node);
-      warn_of_replaced_times(part.node, refusals, diagnostics());
-      part.node = without_displaced_keys(part.node, refusals, mistakes_in, diagnostics());
-      part.node = without_refused_values(part.node, refusals);
+      part.node = without_refused_values(part.node, mistakes_in(part.node));
       has_shrunk = extent_of(part.node).nodes < before;
     }
     read(part.node, context_);
@@ -333,7 +328,7 @@ class PartReader {
   /// The number of instances, as written or by default; 0 if it is a mistake.
   static std::int64_t count_of(const ComponentKind& kind, const Node& map) {
     const KeyInfo* const key = kind.keys().find(count_key(kind));
-    const NodeEntry* const given = key == nullptr ? nullptr : key->find_in(map);
+    const NodeEntry* const given = key == nullptr ? nullptr : map.find(key->name);
     const std::string text = given != nullptr ? unquoted(given->value)
                              : key != nullptr ? key->default_text.value_or("")
                                               : "";

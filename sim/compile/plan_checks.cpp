@@ -26,7 +26,7 @@ bool was_shortened(const ScenarioPlan& plan, const Mark& place) {
          });
 }
 
-/// A crashed process returns by itself, so it is not down until a later `restart`, or for a time.
+/// A crashed process returns by itself, so it is not down until a later `restart`.
 void warn_of_idle_restarts(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   std::set<std::string> restarted;
   for (const TimelineEntry& entry : plan.keys.timeline) {
@@ -37,12 +37,12 @@ void warn_of_idle_restarts(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   }
   for (const TimelineEntry& entry : plan.keys.timeline) {
     if (const NodeEntry* const crash = entry.node.find("crash");
-        crash != nullptr && (restarted.contains(crash->value.text()) || entry.node.at("for"))) {
+        crash != nullptr && restarted.contains(crash->value.text())) {
       diagnostics.warn(
           *crash,
-          fmt::format("after crash, {} returns by itself; to keep it down {}, write kill",
-                      crash->value.text(),
-                      entry.node.at("for") ? "for that time" : "until its restart"),
+          fmt::format(
+              "after crash, {} returns by itself; to keep it down until its restart, write kill",
+              crash->value.text()),
           NoticeCode::kUnjudged,
           "the outage of " + crash->value.text());
     }
@@ -146,9 +146,10 @@ void check_repetitions(const ScenarioPlan& plan, Diagnostics& diagnostics) {
     std::set<std::string> seen;
     for (const Node& region : regions.items()) {
       if (!seen.emplace(region.text()).second) {
-        diagnostics.warn(
-            *part.node.find("regions"),
-            fmt::format("regions lists {} twice, so it counts twice; remove one", region.text()));
+        diagnostics.error(
+            region,
+            fmt::format("expected each region once, found {} twice", region.text()),
+            "remove this one; for more instances in a region, write a map of their numbers");
       }
     }
   }

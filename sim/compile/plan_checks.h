@@ -17,7 +17,7 @@ void check_held_names(const ScenarioPlan& plan, Diagnostics& diagnostics);
 /// Warns about steps with equal pools for one callee. Their author probably means one pool.
 void check_pools(const ScenarioPlan& plan, Diagnostics& diagnostics);
 
-/// Warns about a region that is listed twice.
+/// Reports a region that is listed twice.
 void check_repetitions(const ScenarioPlan& plan, Diagnostics& diagnostics);
 
 /// Checks that links join two different regions and have a minimum latency. Messages between

@@ -25,9 +25,9 @@ void check_links(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   for (const NodeEntry& region : plan.root.at("regions").entries()) {
     for (const NodeEntry& line : region.value.entries()) {
       if (const NodeEntry* const bandwidth = line.value.find("bandwidth")) {
-        diagnostics.warn(
-            *bandwidth,
-            "bandwidth has no effect within a region; limit the bandwidth of the components");
+        diagnostics.error(*bandwidth,
+                          "expected bandwidth only between regions, found it within one",
+                          "remove it, and write bandwidth in the components that send");
       }
     }
   }

@@ -122,7 +122,7 @@ class Slicer {
   /// Scales each key of a map as it declares, also in nested maps and lists.
   void slice_map(const DeclarationInfo& keys, const std::string& path, const Node& map) {
     for (const KeyInfo& key : keys.keys) {
-      const NodeEntry* const written = key.find_in(map);
+      const NodeEntry* const written = map.find(key.name);
       const std::string& name = written == nullptr ? key.name : written->key;
       const Node value = written == nullptr ? Node() : written->value;
       const std::string below = fmt::format("{}.{}", path, name);

@@ -46,7 +46,7 @@ struct KeyInMap {
 };
 
 KeyInMap key_in_map(const KeyInfo& info, const Node& map, const std::string& path) {
-  const NodeEntry* const entry = info.find_in(map);
+  const NodeEntry* const entry = map.find(info.name);
   KeyInMap key{.info = &info, .path = path + "." + (entry == nullptr ? info.name : entry->key)};
   if (entry != nullptr && !entry->value.is_null()) {
     key.written = entry->value;
@@ -78,7 +78,7 @@ class FactReader {
     CallModel call;
     std::multimap<KeyRole, KeyInMap> by_role;
     for (const KeyInfo& info : declaration.keys) {
-      if (info.role == KeyRole::kNone && !is_top && info.find_in(map) == nullptr) {
+      if (info.role == KeyRole::kNone && !is_top && map.find(info.name) == nullptr) {
         continue;
       }
       const KeyInMap key = key_in_map(info, map, path);

@@ -72,7 +72,7 @@ class LeverFinder {
     // A step that calls nothing needs no protection.
     const bool may_add = declaration.find("call") == nullptr || !call.empty();
     for (const KeyInfo& info : declaration.keys) {
-      const NodeEntry* const entry = info.find_in(map);
+      const NodeEntry* const entry = map.find(info.name);
       const Spot inner{spot.key + "." + (entry == nullptr ? info.name : entry->key),
                        spot.declared + "." + info.name,
                        spot.callee};

@@ -115,11 +115,13 @@ Node capped(const Node& node,
                      NoticeCode::kFixedValue,
                      product.name);
   } else {
-    diagnostics.warn({most.key, node.mark(), node},
-                     fmt::format("{} allows at most {} ({}), so the run uses that",
-                                 product.name,
-                                 most.value.text(),
-                                 most.setting));
+    diagnostics.error(node,
+                      fmt::format("expected at most {}, which is the limit of {} ({}), found {}",
+                                  most.value.text(),
+                                  product.name,
+                                  most.setting,
+                                  node.text()),
+                      "write " + most.value.text());
   }
   return Node::scalar(most.value.text(), node.mark());
 }
@@ -324,8 +326,7 @@ Node with_products(const Node& root,
         }
         const Node own = with_translated_settings(
             component, diagnostics, translations == nullptr ? unused : *translations);
-        const Node complete =
-            with_node_in_each_zone(root, component.key, component_like(own, diagnostics));
+        const Node complete = with_node_in_each_zone(root, component_like(own, diagnostics));
         return pruned(complete, [](const NodeEntry& entry) {
           return entry.value.is_null() && !entry.value.text().empty() &&
                  entry.mark.origin() == Origin::kSetting && names_a_setting(entry.key);

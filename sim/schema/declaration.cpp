@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/quantity.h"
+
 namespace napkin {
 
 KeyBuilder& KeyBuilder::required() {
@@ -49,11 +51,6 @@ KeyBuilder& KeyBuilder::help(std::string_view text) {
   return *this;
 }
 
-KeyBuilder& KeyBuilder::formerly(std::string_view name) {
-  key_.former_name = name;
-  return *this;
-}
-
 KeyBuilder& KeyBuilder::scales_as(Scaling scaling) {
   key_.scaling = scaling;
   return *this;
@@ -89,13 +86,23 @@ void KeyPlaces::error(std::string_view key, std::string message, std::string hin
   context_.diagnostics.error(value ? value : node_, std::move(message), std::move(hint));
 }
 
-void KeyPlaces::out_of_bounds(std::string_view key, std::string message, std::string hint) const {
-  const Node value = node_.at(key) ? node_.at(key) : node_;
-  context_.diagnostics.add({.mark = value.mark(),
-                            .length = value.length(),
-                            .message = std::move(message),
-                            .hint = std::move(hint),
-                            .is_out_of_bounds = true});
+void KeyPlaces::conflict(std::string message, FittingTime first, FittingTime second) const {
+  const auto is_written = [this](std::string_view key) {
+    return given(key) && node_.at(key).mark().origin() != Origin::kProduct;
+  };
+  if (!is_written(first.key) && is_written(second.key)) {
+    std::swap(first, second);
+  }
+  const std::string_view place = is_written(first.key) ? first.key : "like";
+  std::vector<std::string> corrections;
+  for (const auto& [key, time] : {first, second}) {
+    // A setting of a product may stand for the key, so the correction at the place names no key.
+    if (time > Duration::zero()) {
+      corrections.push_back(key == place ? format_quantity(time) + " here"
+                                         : fmt::format("{}: {}", key, format_quantity(time)));
+    }
+  }
+  error(place, std::move(message), fmt::format("write {}", fmt::join(corrections, ", or ")));
 }
 
 void KeyPlaces::warn_if_overridden(std::string_view key,

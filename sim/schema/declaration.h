@@ -46,9 +46,6 @@ class KeyBuilder final {
   /// One line, without a full stop: "objects kept".
   KeyBuilder& help(std::string_view text);
 
-  /// The old name of a renamed key. It still works, with a warning that shows the new name.
-  KeyBuilder& formerly(std::string_view name);
-
   /// How a slice of the system changes the value. By default it does not.
   KeyBuilder& scales_as(Scaling scaling);
 
@@ -119,8 +116,15 @@ class KeyPlaces final {
   /// Reports a mistake at the value of a key, or at the map if the key is missing.
   void error(std::string_view key, std::string message, std::string hint = {}) const;
 
-  /// The same for a time that other keys make too long or too short.
-  void out_of_bounds(std::string_view key, std::string message, std::string hint = {}) const;
+  /// A key, and the nearest time that would end its conflict with another key.
+  struct FittingTime {
+    std::string_view key;
+    Duration time{0};
+  };
+
+  /// Reports a conflict of two times at the first one that the scenario writes, or else at the name
+  /// of the product. The hint offers both corrections.
+  void conflict(std::string message, FittingTime first, FittingTime second) const;
 
   /// Reports a mistake at a value whose node was kept.
   void error_at(const Node& value, std::string message, std::string hint = {}) const;

@@ -89,15 +89,7 @@ Value<double> bandwidth() {
 }
 
 Value<double> money() {
-  return {quantity_info(QuantityKind::kMoney),
-          [](const Node& node, const ValueInfo& known, const ReadContext& context) {
-            const std::optional<Quantity> amount = read_quantity(node, known, context);
-            if (amount && amount->value < 0) {  // released versions accept it
-              context.diagnostics.warn({node.text(), node.mark(), node},
-                                       "this price is negative, so it lowers the bill");
-            }
-            return amount ? std::optional(amount->value) : std::nullopt;
-          }};
+  return real(quantity_from(QuantityKind::kMoney, "$0"));
 }
 
 Value<Law> law(QuantityKind unit) {

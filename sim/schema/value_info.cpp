@@ -64,15 +64,8 @@ const DeclarationInfo* VariantInfo::find(std::string_view name) const {
   return found == variants.end() ? nullptr : found->declaration;
 }
 
-const NodeEntry* KeyInfo::find_in(const Node& map) const {
-  const NodeEntry* const entry = map.find(name);
-  return entry == nullptr && !former_name.empty() ? map.find(former_name) : entry;
-}
-
 const KeyInfo* DeclarationInfo::find(std::string_view name) const {
-  const auto found = std::ranges::find_if(keys, [name](const KeyInfo& key) {
-    return key.name == name || (!name.empty() && key.former_name == name);
-  });
+  const auto found = std::ranges::find(keys, name, &KeyInfo::name);
   return found == keys.end() ? nullptr : &*found;
 }
 
@@ -82,7 +75,7 @@ std::vector<std::string> DeclarationInfo::names() const {
 
 bool is_default_in_force(const KeyInfo& key, const Node& map) {
   const auto is_given = [&map](const std::string& name) { return map.find(name) != nullptr; };
-  return key.default_text && key.find_in(map) == nullptr &&
+  return key.default_text && map.find(key.name) == nullptr &&
          (key.replaced_by.empty() || !is_given(key.replaced_by)) &&
          (key.goes_with.empty() || std::ranges::any_of(key.goes_with, is_given));
 }
@@ -94,7 +87,7 @@ std::string why_inert(const KeyInfo& key, const DeclarationInfo& declaration, co
       continue;
     }
     const KeyInfo* const other = declaration.find(condition.key);
-    const NodeEntry* const given = other == nullptr ? map.find(condition.key) : other->find_in(map);
+    const NodeEntry* const given = map.find(condition.key);
     if (condition.values.empty()) {
       const bool is_given =
           given != nullptr || std::ranges::any_of(map.entries(), [&](const NodeEntry& one) {

@@ -149,8 +149,6 @@ struct KeyInfo {
   std::vector<std::string> goes_with{};
   /// The default does not apply if the map contains this key; empty: always.
   std::string replaced_by{};
-  /// An old name that scenarios may still use, with a warning; empty: none.
-  std::string former_name{};
   Scaling scaling = Scaling::kFixed;
   std::vector<KeyCondition> conditions{};
   KeyRole role = KeyRole::kNone;
@@ -162,9 +160,6 @@ struct KeyInfo {
   std::string_view ranked_words{};      ///< choices by their guarantee, the weakest first
   std::string_view risk_of_weaker{};
   std::optional<Lumping> lumps{};  ///< as declared, see `lumping_of`
-
-  /// The key in a map of a scenario, under its present or its old name; null if it is missing.
-  [[nodiscard]] const NodeEntry* find_in(const Node& map) const;
 };
 
 /// All keys of one map of a scenario. The parser, the error messages, the help and the JSON Schema
@@ -176,7 +171,7 @@ struct DeclarationInfo {
   /// The type of value of user-defined names in the same map; null: only declared keys are allowed.
   std::shared_ptr<const ValueInfo> others{};
 
-  /// The key with this present or old name; null if it does not exist.
+  /// The key with this name; null if it does not exist.
   [[nodiscard]] const KeyInfo* find(std::string_view name) const;
   [[nodiscard]] std::vector<std::string> names() const;
 };

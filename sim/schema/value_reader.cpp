@@ -385,14 +385,8 @@ std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
   std::vector<Node> nodes;
   nodes.reserve(declaration.keys.size());
   for (const KeyInfo& key : declaration.keys) {
-    const NodeEntry* entry = key.find_in(node);
+    const NodeEntry* const entry = node.find(key.name);
     const bool given = entry != nullptr;
-    const NodeEntry* const old = key.former_name.empty() ? nullptr : node.find(key.former_name);
-    if (old != nullptr) {
-      const std::string renamed = fmt::format("{} is now {}", quote(old->key), quote(key.name));
-      old == entry ? context.diagnostics.warn(*old, renamed)
-                   : context.diagnostics.error(*old, renamed, "write only " + key.name);
-    }
     if (const std::string why = given ? why_inert(key, declaration, node) : "";
         !why.empty() && !depends_on_parameter(key, node)) {
       context.diagnostics.warn(*entry, fmt::format("{} has no effect {}", key.name, why));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 namespace napkin {
 
 namespace {
@@ -63,6 +65,16 @@ void declare(Declaration<OccurrenceKeys>& keys) {
           "is the mean of an exponential distribution");
   keys.law("mttr", &OccurrenceKeys::mttr).help("with mtbf: duration of a failure");
   keys.check(check_occurrences);
+}
+
+void refuse_duration(const KeyPlaces& places, std::string_view verb, std::string_view instead) {
+  for (const std::string_view key : {"for", "mttr"}) {
+    if (places.given(key)) {
+      places.error(key,
+                   fmt::format("{} takes only a moment, so it cannot have {}", verb, key),
+                   fmt::format("remove {}; {}", key, instead));
+    }
+  }
 }
 
 std::optional<Time> Occurrences::next_start() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>  // optional
+#include <string_view>
 
 #include "sim/random/law.h"
 #include "sim/random/random.h"
@@ -19,6 +20,10 @@ struct OccurrenceKeys {
 };
 
 void declare(Declaration<OccurrenceKeys>& keys);
+
+/// Reports `for` and `mttr` in an entry whose `verb` cannot be undone. `instead` names the verb
+/// that lasts, as in "to keep it down for that time, write kill".
+void refuse_duration(const KeyPlaces& places, std::string_view verb, std::string_view instead);
 
 /// Generates the times of a timeline entry: once, periodically, or at random with a time between
 /// failures and a time to repair.

@@ -79,6 +79,9 @@ class FaultSchedule {
       event.at = at;
       event.lasting = std::min(draw_length(random_), period_.end - at);
       at += *event.lasting + tolerance_.recovery + draw_gap();
+      if (event.fault == HostFault::kRestartInPlace) {
+        event.lasting.reset();  // the process returns by itself
+      }
       events_.push_back(std::move(event));
     }
   }

@@ -24,7 +24,6 @@ struct Diagnostic {
   std::string hint;        ///< `did you mean "capacity"?`, or the expected value; may be empty
   NoticeCode code = NoticeCode::kInput;  ///< of a warning, which becomes a notice of each run
   std::string subject{};                 ///< of that notice
-  bool is_out_of_bounds = false;         ///< other keys make the value too large or too small
   MistakeKind kind = MistakeKind::kOther;
   std::string meant{};         ///< This is the known name that an unknown one resembles, if any.
   bool lists_in_part = false;  ///< The hint lists only some of the known names.

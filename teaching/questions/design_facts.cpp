@@ -47,7 +47,7 @@ bool follows_hint(const ScenarioPlan::Part& part, const std::string& hint) {
     }
     const std::string rest = hint.substr(at + key.name.size() + 2);
     const std::string wanted = rest.substr(0, rest.find_first_of(" ,.;}"));
-    const NodeEntry* const own = key.find_in(part.node);
+    const NodeEntry* const own = part.node.find(key.name);
     const std::string value = own != nullptr ? own->value.text() : key.default_text.value_or("");
     const auto least = amount_in(wanted, QuantityKind::kNumber);
     if (value != wanted && !(least && amount_in(value, QuantityKind::kNumber) >= least)) {

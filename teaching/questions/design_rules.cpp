@@ -8,6 +8,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/component/cache_profile.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -107,6 +108,19 @@ bool exceeds_machines(const NodeEntry& entry, const RealKeys& real) {
   return entry.key == "cores" && count && count->value > static_cast<double>(real.cores);
 }
 
+/// A product's timers of a failover fit only its own `fail_over_after`, so they give way with it.
+bool is_timer_of_replaced_failover(const NodeEntry& entry,
+                                   const Node& component,
+                                   const KindRules& rules,
+                                   const Question& question) {
+  const Node own = component.at("fail_over_after");
+  return entry.mark.origin() == Origin::kProduct &&
+         is_among(entry.key, "heartbeat_every demote_after") &&
+         (rules.sets.at("fail_over_after") ||
+          (question.real && rules.defaults.at("fail_over_after") &&
+           own.mark().origin() == Origin::kProduct));
+}
+
 /// A product may give its consumers minutes for a message, which is longer than a round.
 Node without_timeouts_of_product(const Node& list) {
   const auto shortened = [](const Node& item) {
@@ -141,7 +155,8 @@ Node with_rules(const Node& component, const Question& question, Diagnostics& di
     const bool gives_way =
         question.real && entry.mark.origin() == Origin::kProduct &&
         (rules->defaults.find(entry.key) != nullptr || exceeds_machines(entry, *question.real));
-    if (rules->sets.find(entry.key) == nullptr && !gives_way) {
+    if (rules->sets.find(entry.key) == nullptr && !gives_way &&
+        !is_timer_of_replaced_failover(entry, component, *rules, question)) {
       entries.push_back(entry);
       entries.back().value = without_timeouts_of_product(entry.value);
     }

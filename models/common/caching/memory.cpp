@@ -39,7 +39,6 @@ void declare_expiry(Declaration<CacheMemoryKeys>& keys) {
       .weakens()
       .less("", "the store gets more reads");
   keys.boolean("renew_on_read", &Keys::renew_on_read)
-      .formerly("renew")
       .otherwise("false")
       .help("with ttl: each read restarts the time to live")
       .setting()

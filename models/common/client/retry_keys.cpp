@@ -1,6 +1,9 @@
 #include "models/common/client/retry_keys.h"
 
+#include <fmt/format.h>
+
 #include "models/common/client/server_health.h"
+#include "sim/base/quantity.h"
 
 // In the namespace of the struct, which belongs to the algorithms, so that the compiler finds it.
 namespace napkin::algorithms {
@@ -76,7 +79,11 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
   declare_waits(keys);
   keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
     if (options.cap < options.base) {
-      places.out_of_bounds("cap", "cap is less than base", "make cap at least base");
+      places.conflict(fmt::format("cap is less than base: found {} and {}",
+                                  format_quantity(options.cap),
+                                  format_quantity(options.base)),
+                      {"cap", options.base},
+                      {"base", options.cap});
     }
     if (options.jitter == Jitter::kDecorrelated && options.backoff != Backoff::kExponential) {
       places.error("jitter",

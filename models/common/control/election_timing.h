@@ -1,9 +1,13 @@
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <optional>
 
+#include <fmt/format.h>
+
 #include "models/common/control/raft_server.h"
+#include "sim/base/quantity.h"
 #include "sim/random/law.h"
 #include "sim/schema/declaration.h"
 
@@ -32,10 +36,15 @@ struct ElectionTiming {
 
   void check(const KeyPlaces& places) const {
     if (heartbeat_every && *heartbeat_every > shortest() / 2) {
-      places.out_of_bounds("heartbeat_every",
-                           places.given("election_jitter")
-                               ? "expected at most half of the shortest election timeout"
-                               : "expected at most a quarter of fail_over_after");
+      const Duration needed = Law::to_duration(2 * static_cast<double>(heartbeat_every->count()) /
+                                               (1 - election_jitter));
+      places.conflict(
+          fmt::format("expected a heartbeat_every of at most half of the shortest election "
+                      "timeout, found {} and {}",
+                      format_quantity(*heartbeat_every),
+                      format_quantity(shortest())),
+          {"heartbeat_every", std::chrono::floor<std::chrono::milliseconds>(shortest() / 2)},
+          {"fail_over_after", std::chrono::ceil<std::chrono::milliseconds>(needed)});
     }
   }
 };

@@ -1,10 +1,14 @@
 // The keys for the failover of a shard.
+#include <chrono>
 #include <string_view>
+
+#include <fmt/format.h>
 
 #include "models/common/calls/call_timeout.h"
 #include "models/common/control/election_timing.h"
 #include "models/common/control/membership.h"
 #include "models/common/replication/replication_keys.h"
+#include "sim/base/quantity.h"
 
 namespace napkin::components {
 
@@ -97,12 +101,23 @@ void check_times(const ReplicationKeys& keys, const KeyPlaces& places) {
   if (!keys.replication) {
     ElectionTiming{keys.fail_over_after, keys.election_jitter, keys.heartbeat_every}.check(places);
   } else if (keys.heartbeat_every && *keys.heartbeat_every > keys.fail_over_after / 2) {
-    places.out_of_bounds("heartbeat_every", "expected at most half of fail_over_after");
+    places.conflict(
+        fmt::format(
+            "expected a heartbeat_every of at most half of fail_over_after, found {} and {}",
+            format_quantity(*keys.heartbeat_every),
+            format_quantity(keys.fail_over_after)),
+        {"heartbeat_every",
+         std::chrono::floor<std::chrono::milliseconds>(keys.fail_over_after / 2)},
+        {"fail_over_after", *keys.heartbeat_every * 2});
   }
   if (keys.demote_after && *keys.demote_after > keys.fail_over_after) {
-    places.out_of_bounds("demote_after",
-                         "expected at most fail_over_after, when a replica is promoted",
-                         "for a primary that goes on, write fencing: false instead");
+    places.conflict(
+        fmt::format(
+            "with fencing, expected a demote_after of at most fail_over_after, found {} and {}",
+            format_quantity(*keys.demote_after),
+            format_quantity(keys.fail_over_after)),
+        {"demote_after", keys.fail_over_after},
+        {"fail_over_after", *keys.demote_after});
   }
 }
 

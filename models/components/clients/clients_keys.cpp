@@ -105,7 +105,6 @@ void declare_closed_loop(Declaration<Clients::Options>& keys) {
       .less()
       .lumps(Lumping::kSteady);
   keys.law("think_time", &Options::think)
-      .formerly("think")
       .acts_with("population")
       .help("closed loop: time between a reply and the next request")
       .given()

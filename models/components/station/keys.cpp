@@ -56,7 +56,6 @@ void declare_line(Declaration<Options>& keys) {
       .given()
       .more();
   keys.count("requests_max", &Options::admit)
-      .formerly("admit")
       .at_least(1)
       .help("requests in progress at once; the others wait outside; default: no limit")
       .setting()
@@ -112,10 +111,8 @@ void declare_rest(Declaration<Options>& keys) {
       .more();
   keys.law("repair", &Options::repair).help("repair time of a failed station").given();
   keys.text("record_wait_as", &Options::wait_as)
-      .formerly("wait_as")
       .help("record the waiting time of requests as an operation with this name");
   keys.count("occupancy_levels", &Options::levels)
-      .formerly("levels")
       .at_most(10000)
       .otherwise("0")
       .help(

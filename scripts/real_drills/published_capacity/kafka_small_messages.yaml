@@ -7,7 +7,7 @@ params: {producers: 1000}
 machines:
   box: {count: 3, vcpus: 8, bandwidth: 10Gbps}
 components:
-  threads: {kind: clients, population: "{producers}", think: 0s, calls: producer.send, timeout: 30s}
+  threads: {kind: clients, population: "{producers}", think_time: 0s, calls: producer.send, timeout: 30s}
   producer:
     kind: service
     replicas: "{producers}"

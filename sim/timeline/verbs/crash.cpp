@@ -21,6 +21,9 @@ void declare(Declaration<CrashInPlace>& keys) {
   keys.address<Address>("crash", &CrashInPlace::hosts)
       .required()
       .help("hosts whose process crashes and restarts in place, a database in its restart_takes");
+  keys.check([](const CrashInPlace&, const KeyPlaces& places) {
+    refuse_duration(places, "crash", "to keep it down for that time, write kill in place of crash");
+  });
 }
 
 const VerbRegistration<CrashInPlace> registration({.past = "crashed",

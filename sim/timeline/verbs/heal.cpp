@@ -45,6 +45,7 @@ struct Heal final : TimelineVerb {
 void declare(Declaration<Heal>& keys) {
   keys.boolean("heal", &Heal::all).required().help("true: ends all partitions");
   keys.check([](const Heal& given, const KeyPlaces& places) {
+    refuse_duration(places, "heal", "to cut the network again, add an event with partition");
     if (!given.all) {
       places.error("heal", "expected true, found false", "write heal: true, or remove the entry");
     }

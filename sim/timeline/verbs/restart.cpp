@@ -18,6 +18,10 @@ struct Restart final : HostVerb {
 
 void declare(Declaration<Restart>& keys) {
   keys.address<Address>("restart", &Restart::hosts).required().help("crashed hosts that restart");
+  keys.check([](const Restart&, const KeyPlaces& places) {
+    refuse_duration(
+        places, "restart", "to keep it down for that time, write kill in place of restart");
+  });
 }
 
 const VerbRegistration<Restart> registration({.past = "was restarted",

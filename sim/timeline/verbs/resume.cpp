@@ -19,6 +19,9 @@ struct Resume final : HostVerb {
 
 void declare(Declaration<Resume>& keys) {
   keys.address<Address>("resume", &Resume::hosts).required().help("paused hosts that continue");
+  keys.check([](const Resume&, const KeyPlaces& places) {
+    refuse_duration(places, "resume", "to pause it again, add an event with pause");
+  });
 }
 
 const VerbRegistration<Resume> registration({.past = "resumed",

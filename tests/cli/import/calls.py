@@ -199,7 +199,8 @@ class Answers(Calls):
     def test_a_crash_cannot_last(self) -> None:
         self.compose('  web: {image: a, ports: ["80"]}')
         self.assertIn("to keep it down for that time, write kill",
-                      self.napkin("run", "x.yaml", "--set", "timeline=[{at: 9s, crash: web, for: 9s}]"))
+                      self.napkin("run", "x.yaml", "--set", "timeline=[{at: 9s, crash: web, for: 9s}]",
+                                  status=(2,)))
 
     def test_graph_names_a_proxy_once(self) -> None:
         self.init({"compose.yaml": NGINX, "edge.conf": "server { location / { proxy_pass http://app; }\n"

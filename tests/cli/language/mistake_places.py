@@ -146,10 +146,28 @@ class Places(unittest.TestCase):
         self.write("likes.yaml", QUESTION.replace("at: 2s}", f"at: 2s, lag: 1s}}, timeline: [{cuts}]"))
         self.assertRegex(self.ends(2, "judge", "a.yaml"), "^[^ ]*" + self.place("likes.yaml", "each zone") + ": error")
 
-    def test_negative_price_gets_a_warning(self):
-        self.write("s.yaml", SHOP + "machines: {box: {vcpus: 4, price: -$1}}\n")
-        self.assertIn(self.place("s.yaml", "-$1") + ": warning: this price is negative",
-                      self.ends(0, "validate", "s.yaml"))
+    def test_a_value_that_no_run_could_use_is_an_error_whose_correction_loads(self):
+        parts = "  kv: {kind: key_value, nodes: 5}\n"
+        east = "regions: {east: {}, west: {}}\n"
+        for text, word, correction, old, new in (
+                (SHOP + "machines: {box: {vcpus: 4, price: -$1}}\n", "-$1", "at least $0", "-$1", "$0"),
+                (SHOP + "timeline: [{at: 1s, crash: web, for: 2s}]\n", "2s", "write kill", "crash", "kill"),
+                (SHOP + "timeline: [{mtbf: 1s, crash: web, mttr: 2s}]\n", "2s", "write kill", "crash", "kill"),
+                (SHOP + "timeline: [{at: 1s, restart: web, for: 2s}]\n", "2s", "write kill", "restart", "kill"),
+                (SHOP + "timeline: [{at: 1s, resume: web, for: 2s}]\n", "2s", "remove for", ", for: 2s", ""),
+                (SHOP + "timeline: [{at: 1s, heal: true, for: 2s}]\n", "2s", "remove for", ", for: 2s", ""),
+                (SHOP + "regions: {eu: {zones: 2, between_zones: {bandwidth: 1Gbps}}}\n", "bandwidth", "remove it",
+                 "bandwidth: 1Gbps", ""),
+                (SHOP.replace("nodes: 5", 'nodes: 5, regions: [east, west, "east"]') + east, '"east"', "remove this",
+                 ', "east"', ""),
+                (SHOP.replace(parts, "  jobs: {like: sqs, consumers: [{call: web.buy, batch: 77}]}\n"), "77",
+                 "write 10", "77", "10"),
+                (SHOP.replace(parts, "  db: {like: patroni, ttl: 17}\n"), "17", "write 20s here", "17", "20s")):
+            with self.subTest(text):
+                complaint = self.ends(2, "validate", self.write("s.yaml", text))
+                self.assertIn(self.place("s.yaml", word) + ": error", complaint)
+                self.assertIn(correction, complaint)
+                self.ends(0, "validate", self.write("s.yaml", text.replace(old, new)))
 
     def test_new_parameter_that_nothing_uses_gets_a_warning(self):
         self.write("s.yaml", SHOP)

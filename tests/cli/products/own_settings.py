@@ -160,15 +160,22 @@ class OwnSettings(unittest.TestCase):
                                 (with_library("hikaricp", {}, "redis"), "one of: ioredis, lettuce")):
             self.assertIn(words, complaints(scenario))
 
-    def test_a_replaced_time_gets_a_warning(self):
-        for name, keys, words in (
-                ("patroni", {"ttl": 5}, "heartbeat_every: 10s (loop_wait) and demote_after: 10s (retry_timeout)"),
-                ("mongodb", {"fail_over_after": "2s"}, "heartbeat_every: 2s")):
+    def test_a_time_that_conflicts_with_the_product_is_an_error_with_two_corrections(self):
+        for name, keys, words, corrections in (
+                ("patroni", {"ttl": 5}, "write 20s here, or heartbeat_every: 2.5s",
+                 ({"ttl": "20s"}, {"heartbeat_every": "2.5s", "demote_after": "5s"})),
+                ("mongodb", {"fail_over_after": "2s"}, "write 4.598s here, or heartbeat_every: 870ms",
+                 ({"fail_over_after": "4.598s"}, {"heartbeat_every": "870ms"})),
+                ("etcd", {"election-timeout": 100}, "write heartbeat_every: 50ms, or fail_over_after: 400ms",
+                 ({"heartbeat_every": "50ms"}, {"fail_over_after": "400ms"}))):
             self.assertIn(words, " ".join(complaints(scenario_with(name, {"it": keys})).split()))
-        for name, keys in (("patroni", {"ttl": 5, "loop_wait": 1, "retry_timeout": 2}),
-                           ("patroni", {"ttl": 5, "replicas": 1}), ("patroni", {"fail_over_after": "never"}),
+            for correction in corrections:
+                self.assertNotIn("error:", complaints(scenario_with(name, {"it": keys | correction})))
+
+    def test_a_time_of_the_product_that_cannot_act_has_no_conflict(self):
+        for name, keys in (("patroni", {"ttl": 5, "replicas": 1}), ("patroni", {"fail_over_after": "never"}),
                            ("nats", {"brokers": 1})):
-            self.assertNotIn("conflict", complaints(scenario_with(name, {"it": keys})))
+            self.assertNotIn("error:", complaints(scenario_with(name, {"it": keys})))
 
     def test_an_answer_about_a_fault_names_the_library(self):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}

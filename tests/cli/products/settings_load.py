@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 import unittest
 
-from product_runs import HERE, NAPKIN, PRODUCTS, SOURCE, ignored_names, load, output_of, result_of, scenario_with
+from product_runs import HERE, NAPKIN, PRODUCTS, SOURCE, ignored_names, load, output_of, scenario_with
 
 LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
 OWNERS = PRODUCTS | LIBRARIES
@@ -95,7 +95,7 @@ class Defaults(unittest.TestCase):
         self.assertEqual(refusals(with_defaults(lambda owner: [defaults_of(owner)])), [])
 
 
-class FormerlyIgnored(unittest.TestCase):
+class UnusualValues(unittest.TestCase):
     def test_the_panic_threshold_applies_with_and_without_a_check(self):
         for written, share in ("0", "0%"), ("50", "50%"), ("100", "100%"), ("50%", "50%"), ({"value": "50"}, "50%"):
             for check in {}, {"health_checks.interval": "2s"}:
@@ -104,18 +104,14 @@ class FormerlyIgnored(unittest.TestCase):
                     it = load(output_of(scenario, "explain"))["components"]["it"]
                     self.assertEqual((it["check"] if check else it)["fail_open_below"], share)
 
-    def test_a_heartbeat_gives_way_to_a_short_election_timeout(self):
+    def test_a_heartbeat_must_fit_the_election_timeout(self):
         for name, timeout, heartbeat in (
                 ("mongodb", {"electionTimeoutMillis": 3000}, {"heartbeatIntervalMillis": 2000}),
                 ("mongodb", {"electionTimeoutMillis": 3000}, {"heartbeat_every": "5s"}),
                 ("etcd", {"election-timeout": 300}, {"heartbeat-interval": 200})):
             with self.subTest(name, heartbeat=heartbeat):
-                result = result_of(scenario_of(name, name, timeout | heartbeat))
-                self.assertRegex(" ".join(one["text"] for one in result["notices"]), "heartbeat_every: .* conflicts")
-                self.assertTrue(result["complete"])
-
-    def test_a_heartbeat_that_never_fitted_is_refused(self):
-        self.assertEqual(len(refusals([("etcd", "etcd", {"election-timeout": 300, "heartbeat-interval": 900})])), 1)
+                refusal, = refusals([(name, name, timeout | heartbeat)])
+                self.assertIn("expected a heartbeat_every of at most half of the shortest election timeout", refusal)
 
     def test_a_limit_with_a_wrong_unit_loads(self):
         self.assertEqual(refusals([(name, name, {"retry": {}, setting: value}) for value in ("50%", "1kB")

@@ -171,8 +171,8 @@ class Limits(Case):
     def test_a_budget_above_the_machine(self):
         self.ends(call("run", "whole/chat", memory=500 << 20), 4, "allows 450MiB; for a smaller one, run whole/slice")
 
-    def test_repetitions_get_a_warning(self):
-        self.ends(call("run", "world", "files.regions=[east, east]"), 0, "lists east twice")
+    def test_repetitions_are_reported(self):
+        self.ends(call("run", "world", "files.regions=[east, east]"), 2, "found east twice")
         self.ends(call("run", "world", "api.eject_for=3s", "api.client.eject_for=5s"), 0, "client.eject_for overrides")
 
 

@@ -6,7 +6,7 @@ regions: {east: {zones: 2}, west: {}}
 links: [{between: [east, west], latency: 20ms, loss: 1%, duplicate: 1%, reorder: 5%}]
 components:
   users: {kind: clients, arrivals: {poisson: 1k/s}, users: 1k, calls: front.get, timeout: 1s, retry: {retries: 2}}
-  phones: {kind: clients, region: west, population: 5, think: {exponential: 10ms}, requests: [{call: kv.put, share: 50%}, {call: log.publish, share: 50%}]}
+  phones: {kind: clients, region: west, population: 5, think_time: {exponential: 10ms}, requests: [{call: kv.put, share: 50%}, {call: log.publish, share: 50%}]}
   front: {kind: balancer, to: [a.get], replicas: 2}
   a:
     kind: service

@@ -73,7 +73,7 @@ TEST(Machine, DistributesTheInstancesOfAComponent) {
   const Outcome outcome = run(R"(
 machines: {box: {vcpus: 1, count: 2}}
 components:
-  users: {kind: clients, population: 10, think: 0ms, calls: web.get}
+  users: {kind: clients, population: 10, think_time: 0ms, calls: web.get}
   web: {kind: service, replicas: 2, balance: round_robin, machine: box, on: {get: [{work: 1ms}]}}
 run: {duration: 10s}
 )");
@@ -164,7 +164,7 @@ TEST(Machine, HasTheHardwareOfItsType) {
   const Outcome outcome = run(R"(
 machines: {box: {type: m7g.large}}
 components:
-  users: {kind: clients, population: 10, think: 0ms, calls: web.get}
+  users: {kind: clients, population: 10, think_time: 0ms, calls: web.get}
   web: {kind: service, machine: box, on: {get: [{work: 1ms}]}}
 run: {duration: 10s}
 )");

@@ -60,7 +60,7 @@ void declare(Declaration<Cache>& keys) {
   keys.object("retry", &Cache::retry);
   keys.object("second", &Cache::second);
   keys.node("raw", &Cache::raw);
-  keys.boolean("lazy", &Cache::lazy).formerly("idle").otherwise("false");
+  keys.boolean("lazy", &Cache::lazy).otherwise("false");
   keys.check([](const Cache& cache, const KeyPlaces& at) {
     if (cache.deadline && *cache.deadline > cache.ttl) {
       at.error("deadline", "the deadline is longer than the ttl");
@@ -71,7 +71,6 @@ void declare(Declaration<Cache>& keys) {
 struct Reading {
   Cache cache;
   std::string messages;
-  std::vector<Diagnostic> warnings;
 };
 
 Reading read(std::string text) {
@@ -82,7 +81,6 @@ Reading read(std::string text) {
   Reading reading;
   reading.cache = declaration_of<Cache>().read(node, diagnostics);
   reading.messages = render(diagnostics);
-  reading.warnings = diagnostics.warnings();
   return reading;
 }
 
@@ -119,18 +117,6 @@ TEST(Declaration, ReadsEveryTypeOfValue) {
   ASSERT_TRUE(reading.cache.second);
   EXPECT_EQ(reading.cache.second->attempts, 3);
   EXPECT_TRUE(reading.cache.raw.is_list());
-}
-
-TEST(Declaration, AnOldNameStillWorksWithAWarning) {
-  EXPECT_TRUE(read("{origin: a, lazy: true}").warnings.empty());
-  const Reading reading = read("{origin: a, idle: true}");
-  EXPECT_EQ(reading.messages, "");
-  EXPECT_TRUE(reading.cache.lazy);
-  ASSERT_EQ(reading.warnings.size(), 1U);
-  EXPECT_EQ(reading.warnings.front().message, "\"idle\" is now \"lazy\"");
-  EXPECT_EQ(reading.warnings.front().mark.column, 13U);
-  EXPECT_THAT(read("{origin: a, lazy: true, idle: false}").messages,
-              HasSubstr("error: \"idle\" is now \"lazy\""));
 }
 
 TEST(Declaration, TellsAllMistakesAtOnceWithTheirPlaces) {
