@@ -21,7 +21,6 @@
 
 #include "cli/command.h"
 #include "cli/commands/check.h"
-#include "cli/commands/reference_rows.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "reports/files/atomic_file.h"
@@ -39,7 +38,6 @@ namespace fs = std::filesystem;
 struct TrustArguments {
   CheckArguments check{.how = {.study = kStudyOfQuickCheck.with_effort(200'000'000)}};
   std::string only;
-  std::string rows;       ///< a file of reference rows
   std::string scenarios;  ///< a folder to use instead of the shipped scenarios
   bool quick = false;
 };
@@ -109,7 +107,6 @@ struct Selection {
   std::vector<std::string> judged{};    ///< relative to `root`
   std::vector<std::string> measured{};  ///< relative to `root`; their verdicts do not count
   std::vector<std::string> drills{};    ///< the same
-  RowScenarios rows{};                  ///< in the working folder
 
   [[nodiscard]] bool has_files() const {
     return !judged.empty() || !measured.empty() || !drills.empty();
@@ -119,26 +116,13 @@ struct Selection {
 /// Requires: the shipped scenarios are in the working folder.
 Selection select_scenarios(const TrustArguments& arguments) {
   Selection selection{.root = arguments.scenarios.empty() ? "." : arguments.scenarios};
-  RowChoice choice{.file = arguments.rows, .prefix = arguments.only, .quick = arguments.quick};
-  if (arguments.rows.empty()) {
-    const std::vector<std::string_view> folders =
-        arguments.quick ? std::vector<std::string_view>{"theory/tables"}
-                        : std::vector<std::string_view>{"theory/tables", "theory", "published"};
-    selection.judged = files_in(selection.root, folders, arguments.only);
-    selection.measured = files_in(selection.root, {"field"}, arguments.only);
-    if (!arguments.quick) {
-      selection.drills = files_in(selection.root, {"drills"}, arguments.only);
-    }
-    if (const fs::path own = selection.root / "theory/queueing.csv"; fs::exists(own)) {
-      choice.file = own;
-    }
-  }
-  // `--only` means the ids of shipped rows only if it names no file: `mm1` is theory/mm1, and
-  // `mm1-` is its rows. Shipped rows say nothing about the scenarios of another folder.
-  const bool means_ids =
-      !arguments.only.empty() && arguments.scenarios.empty() && !selection.has_files();
-  if (!choice.file.empty() || means_ids) {
-    selection.rows = write_row_scenarios(choice);
+  const std::vector<std::string_view> folders =
+      arguments.quick ? std::vector<std::string_view>{"theory/tables"}
+                      : std::vector<std::string_view>{"theory/tables", "theory", "published"};
+  selection.judged = files_in(selection.root, folders, arguments.only);
+  selection.measured = files_in(selection.root, {"field"}, arguments.only);
+  if (!arguments.quick) {
+    selection.drills = files_in(selection.root, {"drills"}, arguments.only);
   }
   return selection;
 }
@@ -190,7 +174,6 @@ std::string drills_text(const std::vector<reports::CheckedScenario>& drills) {
                                       drills.size());
 }
 
-/// Checks the scenarios, beginning in the working folder.
 int check_all(const TrustArguments& arguments, const Selection& selection) {
   CheckArguments check = arguments.check;
   // If the standard output gets the Markdown, the text for the terminal goes to the standard error.
@@ -199,7 +182,6 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
     check.markdown.clear();
     dup2(STDERR_FILENO, STDOUT_FILENO);
   }
-  CheckedFiles all = check_files(check, selection.rows.files);
   fs::current_path(selection.root);
   check.rows_max = arguments.quick ? 1 : 0;
   const CheckedFiles judged = check_files(check, selection.judged);
@@ -207,10 +189,11 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
   const CheckedFiles drills = check_files(check, selection.drills);
   check.how.study.effort = 0;
   const CheckedFiles measured = check_files(check, selection.measured);
+  std::vector<reports::CheckedScenario> all;
   for (const CheckedFiles* const part : {&judged, &measured, &drills}) {
-    all.scenarios.insert(all.scenarios.end(), part->scenarios.begin(), part->scenarios.end());
+    all.insert(all.end(), part->scenarios.begin(), part->scenarios.end());
   }
-  report(check, all.scenarios);
+  report(check, all);
   fmt::print("{}{}", errors_by_measure(measured.scenarios), drills_text(drills.scenarios));
   if (!drills.scenarios.empty() && arguments.scenarios.empty()) {
     fmt::print("The models were built with these drills; docs/accuracy.md has blind ones\n");
@@ -218,17 +201,16 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
   std::fflush(stdout);
   if (output >= 0) {
     dup2(output, STDOUT_FILENO);
-    fmt::print("{}", reports::markdown_summary(all.scenarios));
+    fmt::print("{}", reports::markdown_summary(all));
     std::fflush(stdout);
   }
-  return Interrupt::signal() != 0 ? Interrupt::exit_status() : worse_of(all.status, judged.status);
+  return Interrupt::signal() != 0 ? Interrupt::exit_status() : judged.status;
 }
 
 /// A signal may end a run at once. The runs are therefore in a process of their own, and this one
 /// removes the scenarios after them.
 int trust(TrustArguments arguments) {
-  for (std::string* const path :
-       {&arguments.check.markdown, &arguments.rows, &arguments.scenarios}) {
+  for (std::string* const path : {&arguments.check.markdown, &arguments.scenarios}) {
     if (!path->empty() && *path != "-") {
       *path = fs::absolute(*path).string();
     }
@@ -238,13 +220,7 @@ int trust(TrustArguments arguments) {
   }
   const UnpackedScenarios scenarios;
   const Selection selection = select_scenarios(arguments);
-  if (const std::vector<std::string>& skipped = selection.rows.skipped; !skipped.empty()) {
-    fmt::print(stderr,
-               "napkin: no scenario computes {} of the rows, such as {}\n",
-               skipped.size(),
-               skipped.front());
-  }
-  if (!selection.has_files() && selection.rows.files.empty()) {
+  if (!selection.has_files()) {
     return refuse(arguments.only.empty() ? "there is nothing to check"
                                          : "--only " + quote(arguments.only) + " selects nothing",
                   "the scenarios are in theory, theory/tables, published, field and drills");
@@ -272,14 +248,7 @@ Command trust_command() {
                   .about = "Check napkin against theory and measurements",
                   .run = [arguments] { return trust(*arguments); }};
   command.add("--quick", &arguments->quick, "Quick check: one row of each table");
-  command.add("--only",
-              &arguments->only,
-              "Only files with TEXT in the name, else such ids",
-              {.type = "TEXT"});
-  command.add("--rows",
-              &arguments->rows,
-              "Check your own expected values for rows with ids",
-              {.type = "FILE"});
+  command.add("--only", &arguments->only, "Only files with TEXT in the name", {.type = "TEXT"});
   command.add("--scenarios",
               &arguments->scenarios,
               "Check this folder instead of the shipped scenarios",
