@@ -33,12 +33,12 @@ napkin_add_algorithms(napkin_algorithms ${sources} $<TARGET_OBJECTS:napkin_progr
 napkin_compile_together(napkin_algorithms)
 add_library(napkin::algorithms ALIAS napkin_algorithms)
 set_target_properties(napkin_algorithms PROPERTIES EXPORT_NAME algorithms)
-file(GLOB_RECURSE headers CONFIGURE_DEPENDS "*.h")
-target_sources(napkin_algorithms PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
+target_include_directories(napkin_algorithms PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
 
 # A project that has napkin as a subproject includes <napkin/algorithms/...>, as after an installation.
 if(NOT PROJECT_IS_TOP_LEVEL)
   set(public "${CMAKE_CURRENT_BINARY_DIR}/include")
+  file(GLOB_RECURSE headers CONFIGURE_DEPENDS "*.h")
   foreach(header IN LISTS headers)
     cmake_path(RELATIVE_PATH header)
     file(CONFIGURE OUTPUT "${public}/napkin/algorithms/${header}" CONTENT "#include \"models/algorithms/${header}\"\n")

@@ -54,7 +54,7 @@ class ScriptedCachePolicy final : public algorithms::CachePolicy {
 
   void on_erase(algorithms::CacheSlot slot) override { script_.call("remove", {key_at(slot)}); }
 
-  /// With a queue of its own, an object keeps its place when its size changes.
+  /// The script keeps the order, so this queue stays empty.
   Queue& queue_of(algorithms::CacheSlot /*slot*/) override { return unused_; }
 
   void on_resize(algorithms::CacheSlot slot, std::uint64_t object_size) override {
@@ -72,18 +72,26 @@ class ScriptedCachePolicy final : public algorithms::CachePolicy {
     if (is_key && Script::Argument(result->integer) == new_key) {
       return false;
     }
-    const algorithms::CacheSlot slot =
+    algorithms::CacheSlot slot =
         is_key ? peek(std::bit_cast<std::uint64_t>(result->integer)) : algorithms::kNoSlot;
-    if (slot != algorithms::kNoSlot) {
-      on_erase(slot);
-      evict(slot);
-      return true;
+    if (slot == algorithms::kNoSlot) {
+      if (result) {
+        script_.reject("victim", *result, "the key of an object in the cache");
+      }
+      slot = first_resident();  // the script has failed, but the caller still needs room
     }
-    if (result) {
-      script_.reject("victim", *result, "the key of an object in the cache");
-    }
-    CachePolicy::evict_one();
+    on_erase(slot);
+    evict(slot);
     return true;
+  }
+
+  /// Requires: size() > 0.
+  [[nodiscard]] algorithms::CacheSlot first_resident() const {
+    algorithms::CacheSlot slot = 0;
+    while (!entry(slot).resident) {
+      ++slot;
+    }
+    return slot;
   }
 
   [[nodiscard]] std::int64_t room() const {

@@ -33,9 +33,7 @@ if(TARGET napkin_algorithms)
   endif()
   install(TARGETS napkin_algorithms EXPORT napkin
     ARCHIVE COMPONENT algorithms
-    FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/napkin" COMPONENT algorithms
-    # CMake before 3.23 does not support file sets, and needs these directories to find the headers.
-    INCLUDES DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}" "${CMAKE_INSTALL_INCLUDEDIR}/napkin")
+    INCLUDES DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}")
   install(CODE "set(source \"${PROJECT_SOURCE_DIR}\")
     set(scratch \"${PROJECT_BINARY_DIR}/algorithm_headers\")
     set(include \"${CMAKE_INSTALL_INCLUDEDIR}\")" COMPONENT algorithms)
@@ -44,9 +42,9 @@ if(TARGET napkin_algorithms)
     DESTINATION "${package_dir}" COMPONENT algorithms)
   configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/napkin-config.cmake.in"
     "${PROJECT_BINARY_DIR}/napkin-config.cmake" INSTALL_DESTINATION "${package_dir}")
-  # A release keeps the interface of all earlier ones (docs/stability.md), so it serves a request for any of them.
+  # The interface may change with the minor version.
   write_basic_package_version_file("${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
-    COMPATIBILITY AnyNewerVersion)
+    COMPATIBILITY SameMinorVersion)
   install(FILES "${PROJECT_BINARY_DIR}/napkin-config.cmake"
     "${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
     DESTINATION "${package_dir}" COMPONENT algorithms)

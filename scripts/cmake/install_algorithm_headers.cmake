@@ -1,5 +1,5 @@
 # Installs the headers of the algorithms as <napkin/algorithms/...>. Their includes of each other become relative, so
-# they work with any include path. The names used in this repository, "models/algorithms/...", forward to them.
+# they work with any include path.
 #   source: the root of the repository   scratch: a folder for the generated files   include: where headers go
 file(REMOVE_RECURSE "${scratch}")
 file(GLOB_RECURSE headers RELATIVE "${source}/models/algorithms" "${source}/models/algorithms/*.h")
@@ -9,7 +9,5 @@ foreach(header IN LISTS headers)
   file(READ "${source}/models/algorithms/${header}" text)
   string(REPLACE "#include \"models/algorithms/" "#include \"${up}/" text "${text}")
   file(WRITE "${scratch}/napkin/algorithms/${header}" "${text}")
-  file(WRITE "${scratch}/napkin/models/algorithms/${header}"
-    "#pragma once\n\n#include \"${up}/../../algorithms/${header}\"\n")
 endforeach()
 file(INSTALL DESTINATION "${CMAKE_INSTALL_PREFIX}/${include}" TYPE DIRECTORY FILES "${scratch}/napkin")

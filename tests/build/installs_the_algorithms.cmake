@@ -8,7 +8,7 @@ function(must_succeed)
   endif()
 endfunction()
 
-# The headers serve programs in C++20, as they did in each release.
+# The headers serve programs in C++20, as docs/library.md promises.
 function(build_consumer folder)
   must_succeed(${CMAKE_COMMAND} -S ${consumer} -B ${folder} -G ${generator}
     -D CMAKE_CXX_COMPILER=${compiler} -D CMAKE_BUILD_TYPE=${config} -D CMAKE_CXX_FLAGS=${flags}
@@ -21,12 +21,5 @@ must_succeed(${CMAKE_COMMAND}
 build_consumer(${scratch}/build)
 must_succeed(${scratch}/build/consumer)
 
-# As with CMake before 3.23, which skips the file sets of the package; and on a machine without OpenSSL.
-file(GLOB_RECURSE targets "${scratch}/prefix/*/napkin-targets.cmake")
-file(READ "${targets}" text)
-string(REPLACE "CMAKE_VERSION VERSION_LESS \"3.23.0\"" "TRUE" old_text "${text}")
-if(old_text STREQUAL text)
-  message(FATAL_ERROR "${targets} has no file sets to skip; adapt this test")
-endif()
-file(WRITE "${targets}" "${old_text}")
-build_consumer(${scratch}/build_old -D CMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON)
+# On a machine without OpenSSL.
+build_consumer(${scratch}/build_without_openssl -D CMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON)

@@ -23,13 +23,6 @@ CacheSlot CachePolicy::resize(CacheKey key, std::uint64_t size) {
     erase(key);
     return kNoSlot;
   }
-  if (&queue_of(slot) == &no_queue_) {
-    if (size == table_.entry(slot).size) {
-      return slot;
-    }
-    on_erase(slot);
-    evict(slot);
-  }
   while (peek(key) == slot && used_ - table_.entry(slot).size + size > capacity_) {
     evict_one();
   }
@@ -40,22 +33,6 @@ CacheSlot CachePolicy::resize(CacheKey key, std::uint64_t size) {
   used_ += size - table_.entry(slot).size;
   table_.entry(slot).size = size;
   return slot;
-}
-
-void CachePolicy::evict_one() {
-  NAPKIN_CONTRACT(residents_ > 0);
-  CacheSlot slot = 0;
-  while (!table_.entry(slot).resident) {
-    ++slot;
-  }
-  on_erase(slot);
-  evict(slot);
-}
-
-void CachePolicy::on_erase(CacheSlot slot) {
-  Queue& queue = queue_of(slot);
-  NAPKIN_CONTRACT(&queue != &no_queue_);
-  queue.remove(slot);
 }
 
 bool CachePolicy::drop(CacheKey key, bool remembers) {

@@ -96,22 +96,19 @@ class CachePolicy {
 
   explicit CachePolicy(std::uint64_t capacity) : capacity_(capacity) {}
 
-  // Each policy implements on_hit, on_admit, and queue_of or on_erase. Slots passed to on_hit and
-  // on_erase are resident.
+  // Slots passed to on_hit and on_erase are resident.
   virtual void on_hit(CacheSlot slot) = 0;
 
   virtual CacheSlot on_admit(CacheKey key, std::uint64_t size) = 0;
 
   /// Evicts the next object in the order of eviction. Requires: size() > 0.
-  /// The default knows no order, and evicts the object in the lowest slot.
-  virtual void evict_one();
+  virtual void evict_one() = 0;
 
-  /// The queue that holds a resident object. Without this function, resize() evicts an object
-  /// and admits the object again.
-  virtual Queue& queue_of(CacheSlot /*slot*/) { return no_queue_; }
+  /// The queue that holds a resident object. Only the defaults of on_erase and on_resize use it.
+  virtual Queue& queue_of(CacheSlot slot) = 0;
 
   /// Unlinks an object that is removed.
-  virtual void on_erase(CacheSlot slot);
+  virtual void on_erase(CacheSlot slot) { queue_of(slot).remove(slot); }
 
   /// The size of an object is about to change.
   virtual void on_resize(CacheSlot slot, std::uint64_t size) { queue_of(slot).resize(slot, size); }
@@ -148,7 +145,6 @@ class CachePolicy {
   bool drop(CacheKey key, bool remembers);
   void leave(CacheSlot slot);
 
-  Queue no_queue_{table_};  // always empty: the answer of a policy without queue_of
   std::uint64_t capacity_;
   std::uint64_t used_ = 0;
   std::size_t residents_ = 0;

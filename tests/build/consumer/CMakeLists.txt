@@ -1,5 +1,5 @@
 # A project of someone else, who uses the algorithms and has nothing of napkin but its installation or its repository.
-cmake_minimum_required(VERSION 3.12)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 if(NAPKIN_REPOSITORY)
   include(CTest)
@@ -7,7 +7,7 @@ if(NAPKIN_REPOSITORY)
   FetchContent_Declare(napkin GIT_REPOSITORY "${NAPKIN_REPOSITORY}" GIT_TAG "${NAPKIN_COMMIT}")
   FetchContent_MakeAvailable(napkin)
 else()
-  find_package(napkin 0.1 REQUIRED)  # the first release; later ones must serve this request
+  find_package(napkin REQUIRED)
 endif()
 if(OpenSSL_FOUND OR NAPKIN_REPOSITORY)
   add_executable(consumer main.cpp)

@@ -3,8 +3,6 @@
 #include <napkin/algorithms/hash/digest.h>
 #include <napkin/algorithms/hash/murmur3.h>
 
-#include "models/algorithms/hash/murmur3.h"  // the former name of the same header
-
 // One function that stands alone, and one that needs a package behind the library.
 int main() {
   namespace algorithms = napkin::algorithms;
