@@ -120,18 +120,34 @@ async function openQuestion({desk, program}: Parts, open: Open, fileName: string
   open(desk.adopt({name, text, seed: '', lesson: '', files}, 'file'));
 }
 
+/** UTF-8, or the UTF-16 that a byte order mark names. `badLine` is the first line with other bytes, or 0. */
+function decode(bytes: Uint8Array): {text: string, badLine: number} {
+  const mark = bytes[0] << 8 | bytes[1];
+  const encoding = mark === 0xFFFE ? 'utf-16le' : mark === 0xFEFF ? 'utf-16be' : 'utf-8';
+  const text = new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
+  const lineWith = (letter: string) => text.split('\n').findIndex(line => line.includes(letter)) + 1;
+  try {
+    new TextDecoder(encoding, {fatal: true}).decode(bytes);
+    return {text, badLine: lineWith('\0')};
+  } catch {
+    return {text, badLine: lineWith('\uFFFD')};
+  }
+}
+
 /** Of several files, the scenario is the one that no other file names. A question and its designs name each other. */
 async function openFiles(parts: Parts, open: Open, chosen: File[]): Promise<void> {
   const {desk} = parts;
   const large = chosen.find(file => file.size > FILE_BYTES_MAX);
   if (large) return notify(`${large.name} has more than 4 MiB. Use the native program for such files.`);
   const read = await Promise.all(chosen.map(async file =>
-    ({name: file.name.replace(/[^\w.-]|^\W/g, '_'), text: (await file.text()).replace(/\r\n?/g, '\n')})));
+    ({name: file.name.replace(/[^\w.-]|^\W/g, '_'), ...decode(new Uint8Array(await file.arrayBuffer()))})));
   const scenarios = read.filter(({name, text}) => /\.ya?ml$/i.test(name) || /^napkin:/m.test(text));
   const isNamed = (name: string) => read.some(other => other.name !== name && pathsTo(name, other.text).length > 0);
   const main = scenarios.find(({name}) => !isNamed(name)) ?? scenarios.find(({text}) => isQuestion(text))
     ?? scenarios[0];
   if (!main) return notify(`Expected a scenario, found ${chosen[0].name}. Choose a .yaml file.`);
+  const bad = read.find(({badLine}) => badLine > 0);
+  if (bad) return notify(`Expected text in UTF-8, found other bytes in ${bad.name}:${bad.badLine}. Save it as UTF-8.`);
   const stem = main.name.replace(/(?<=.)\.\w+$/, '');
   const asks = isQuestion(main.text);
   const folder = asks ? 'own' : folderFor(`${stem}.yaml`, main.text, desk.contents.files);

@@ -8,6 +8,7 @@
 
 #include "cli/options.h"
 #include "reports/files/atomic_file.h"
+#include "sim/base/encoding.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
@@ -29,11 +30,11 @@ std::string with_single_spaces(const std::string& text) {
   return words;
 }
 
-std::vector<std::string> trimmed_lines(const std::string& text) {
+std::vector<std::string> trimmed_lines(const std::filesystem::path& file) {
   std::vector<std::string> lines;
   static constexpr std::pair<std::string_view, std::string_view> kPlain[] = {
-      {"\xEF\xBB\xBF", ""}, {"\xC2\xA0", " "}, {"\r\n", "\n"}, {"\r", "\n"}, {"\\", "/"}};
-  std::istringstream input(replaced(text, kPlain));
+      {kByteOrderMark, ""}, {"\xC2\xA0", " "}, {"\r\n", "\n"}, {"\r", "\n"}, {"\\", "/"}};
+  std::istringstream input(replaced(decode_file(whole_text_of(file)), kPlain));
   for (std::string line; std::getline(input, line);) {
     lines.push_back(with_single_spaces(line));
   }
@@ -43,11 +44,10 @@ std::vector<std::string> trimmed_lines(const std::string& text) {
 /// The reasons, by "designs/shop.yaml: cost". A line of the base has accepted an earlier change.
 std::map<std::string, std::string> new_acceptances(BaseCommit& base) {
   base.copy({reports::kAcceptedFile});
-  std::vector<std::string> old = trimmed_lines(whole_text_of(base.copy_of(reports::kAcceptedFile)));
+  std::vector<std::string> old = trimmed_lines(base.copy_of(reports::kAcceptedFile));
   std::map<std::string, std::string> reasons;
   int number = 0;
-  for (const std::string& line :
-       trimmed_lines(whole_text_of(base.top() / reports::kAcceptedFile))) {
+  for (const std::string& line : trimmed_lines(base.top() / reports::kAcceptedFile)) {
     ++number;
     if (const auto known = std::ranges::find(old, line); known != old.end()) {
       old.erase(known);
@@ -59,12 +59,19 @@ std::map<std::string, std::string> new_acceptances(BaseCommit& base) {
     if (line.empty() || line.starts_with('#')) {
       continue;
     }
+    if (const std::size_t at = std::min(line.find('\0'), find_not_utf8(line)); at != line.npos) {
+      throw UsageError(fmt::format("{}:{}:1: error: {}\n  hint: {}\n",
+                                   reports::kAcceptedFile,
+                                   number,
+                                   not_utf8_message(line[at]),
+                                   kSaveAsUtf8));
+    }
     if (trimmed(rest).empty() || change.find(": ") == std::string_view::npos) {
-      throw UsageError(fmt::format(
-          "{}:{}:1: error: expected a file, a change and its reason, in UTF-8\n  hint: write "
-          "designs/shop.yaml: cost # servers for the sale\n",
-          reports::kAcceptedFile,
-          number));
+      throw UsageError(
+          fmt::format("{}:{}:1: error: expected a file, a change and its reason\n  hint: write "
+                      "designs/shop.yaml: cost # servers for the sale\n",
+                      reports::kAcceptedFile,
+                      number));
     }
     reasons.emplace(change, trimmed(rest));
   }
@@ -114,7 +121,7 @@ void Acceptances::apply(reports::GatedDesign& design) {
 
 std::size_t Acceptances::add(reports::GateReport& report, const std::string& reason) {
   const std::filesystem::path file = base_.top() / reports::kAcceptedFile;
-  std::string text = whole_text_of(file);
+  std::string text = decode_file(whole_text_of(file));
   text += text.empty() || text.ends_with('\n') ? "" : "\n";
   std::size_t count = 0;
   for (reports::GatedDesign& design : report.designs) {

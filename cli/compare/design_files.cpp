@@ -4,6 +4,7 @@
 
 #include "cli/compare/git.h"
 #include "cli/options.h"
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -51,7 +52,7 @@ std::set<std::string> scenarios_below(const fs::path& folder) {
       entry.disable_recursion_pending();
     } else if (is_yaml_path(path.string()) && entry->is_regular_file() &&
                summaries.of(path).is_design &&
-               !questions::is_question(tree_of_text(whole_text_of(path)))) {
+               !questions::is_question(tree_of_text(decode_file(whole_text_of(path))))) {
       files.insert(path.lexically_normal().string());
     }
   }
@@ -75,10 +76,10 @@ const FileSummary& FileSummaries::of(const fs::path& file, int depth) {
 
 FileSummary FileSummaries::read(const fs::path& file, int depth) {
   constexpr int kBasesMax = 32;
-  std::string text = whole_text_of(file);
+  std::string text = decode_file(whole_text_of(file));
   const Node root = tree_of_text(text);
   if (!root.is_map()) {
-    std::erase(text, '\0');                                     // of UTF-16
+    std::erase(text, '\0');                                     // of UTF-16 without a mark
     const bool has_mark = text.find("napkin: 1") != text.npos;  // its mistake must not pass unseen
     return {has_mark, has_mark};
   }

@@ -8,6 +8,7 @@
 #include "cli/compare/recording_answer.h"
 #include "cli/output_paths.h"
 #include "cli/process/interrupt.h"
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
@@ -31,7 +32,7 @@ bool is_scenario_in_json(const fs::path& file) {
   constexpr std::uintmax_t kScenarioBytesMax = 1 << 20;
   std::error_code error;
   return fs::file_size(file, error) <= kScenarioBytesMax &&
-         whole_text_of(file).find("\"components\"") != std::string::npos;
+         decode_file(whole_text_of(file)).contains("\"components\"");
 }
 
 /// The models of recordings are no files of the user, so their requests lack the budgets.

@@ -9,6 +9,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/table/request_records.h"
+#include "sim/table/text_lines.h"
 
 namespace napkin::traced {
 
@@ -135,9 +136,11 @@ void LoadPeriods::add(const RequestRecord& record) {
     second.latencies.push_back(static_cast<double>(*record.duration));
   }
   if (!record.target.empty() && second.labels.size() < kLabelsMax) {
-    ++second.labels[record.method.empty()
-                        ? std::string(record.target)
-                        : fmt::format("{} {}", record.method, route_of(record.target))];
+    std::string label = record.method.empty()
+                            ? std::string(record.target)
+                            : fmt::format("{} {}", record.method, route_of(record.target));
+    require_utf8(label, record.line);
+    ++second.labels[std::move(label)];
   }
 }
 

@@ -109,6 +109,8 @@ std::vector<LocustPeriod> locust_periods(HeadedTable& table, std::size_t names) 
     if (const double now = reader.number(row, "User Count"); std::exchange(users, now) != now) {
       periods.emplace_back();
     }
+    row.require_text(names - 1);
+    row.require_text(names);
     (is_locust_sum(table, row, names)
          ? periods.back().sums
          : periods.back().named[std::string(row.at(names - 1)) + " " + std::string(row.at(names))])

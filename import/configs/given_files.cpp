@@ -7,6 +7,7 @@
 #include <fnmatch.h>
 
 #include "import/configs/config_words.h"
+#include "sim/base/encoding.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/table/table_mistake.h"
@@ -92,6 +93,18 @@ std::string GivenFiles::shown(const std::filesystem::path& path) const {
 }
 
 std::optional<ConfigText> GivenFiles::read(const std::filesystem::path& path) {
+  try {
+    return read_or_throw(path);
+  } catch (const TableMistake& mistake) {
+    note_unread(shown(path),
+                mistake.hint == kSaveAsUtf8
+                    ? "its line " + std::to_string(mistake.line) + " is no text; " + mistake.hint
+                    : "it is no text");
+    return std::nullopt;
+  }
+}
+
+std::optional<ConfigText> GivenFiles::read_or_throw(const std::filesystem::path& path) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) {
     return std::nullopt;
@@ -99,15 +112,10 @@ std::optional<ConfigText> GivenFiles::read(const std::filesystem::path& path) {
   ConfigText read{.file = shown(path), .path = path.string()};
   std::ifstream input(path, std::ios::binary);
   bool is_too_large = std::filesystem::file_size(path, error) > kBytesMax;
-  try {
-    TextLines lines(input);
-    for (std::string line; input.is_open() && !is_too_large && lines.next(line);) {
-      read.text.append(line).append("\n");
-      is_too_large = read.text.size() > 2 * kBytesMax;  // it was compressed
-    }
-  } catch (const TableMistake&) {
-    note_unread(read.file, "it is no text");
-    return std::nullopt;
+  TextLines lines(input);
+  for (std::string line; input.is_open() && !is_too_large && lines.next(line);) {
+    read.text.append(line).append("\n");
+    is_too_large = read.text.size() > 2 * kBytesMax;  // it was compressed
   }
   if (is_too_large || !input.is_open()) {
     note_unread(read.file, is_too_large ? "it is larger than 1MiB" : "it cannot be opened");

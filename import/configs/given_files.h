@@ -38,6 +38,9 @@ class GivenFiles {
   /// Nothing for a missing file, and, after a note, for one that is too large or no text.
   [[nodiscard]] std::optional<ConfigText> read(const std::filesystem::path& path);
 
+  /// The same, but throws a TableMistake for a file that is no text.
+  [[nodiscard]] std::optional<ConfigText> read_or_throw(const std::filesystem::path& path);
+
   /// Tells that a program has read this text.
   void note_use(const ConfigText& text);
   [[nodiscard]] bool was_used(const ConfigText& text) const;

@@ -10,6 +10,7 @@
 
 #include "import/configs/config_words.h"
 #include "import/configs/configuration.h"
+#include "sim/base/encoding.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
@@ -31,15 +32,18 @@ Node tree_of_config(const ConfigText& text, Configuration& into) {
                       .depth_max = 64,
                       .nodes_max = 200'000,
                       .scalar_bytes_max = text.text.size() + 1,
-                      .key_bytes_max = 1024});
+                      .key_bytes_max = 1024,
+                      .allows_any_bytes_in_comments = true});
   } catch (const TooManyMistakes&) {
     root = {};
   }
   if (diagnostics.empty()) {
     return root;
   }
-  into.unread.push_back(text.origin(std::max(diagnostics.sorted().front().mark.line, 1U)) +
-                        ": the YAML has a mistake, so this configuration is left out");
+  const Diagnostic first = diagnostics.sorted().front();
+  into.unread.push_back(text.origin(std::max(first.mark.line, 1U)) +
+                        ": the YAML has a mistake, so this configuration is left out" +
+                        (first.hint == kSaveAsUtf8 ? "; " + first.hint : ""));
   return {};
 }
 

@@ -14,10 +14,12 @@
 #include "import/formats/input_file.h"
 #include "import/formats/prometheus.h"
 #include "import/formats/yaml_documents.h"
+#include "sim/base/encoding.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/table/table_mistake.h"
 #include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
@@ -138,8 +140,14 @@ void FactFiles::add_named_file(const fs::path& file) {
   std::error_code error;
   const bool is_small =
       fs::is_regular_file(file, error) && fs::file_size(file, error) <= GivenFiles::kBytesMax;
-  std::optional<ConfigText> text =
-      is_small && may_be_config(file.string()) ? given_.read(file) : std::nullopt;
+  std::optional<ConfigText> text;
+  try {
+    if (is_small && may_be_config(file.string())) {
+      text = is_only_config ? given_.read_or_throw(file) : given_.read(file);
+    }
+  } catch (const TableMistake& mistake) {
+    refuse_at({file, mistake.line}, mistake.message, mistake.hint);
+  }
   if (text && syntax_of(*text) != nullptr) {
     configs_.push_back({std::move(*text), true});
   } else if (!is_only_config || !fs::is_regular_file(file, error)) {
@@ -233,8 +241,10 @@ void FactFiles::add_one_stack(const std::vector<ConfigText>& compose,
       static_cast<void>(read_yaml_documents(file.path));
       return true;
     } catch (const ScenarioError& error) {
-      given_.note_unread(file.origin(std::max(error.diagnostics().front().mark.line, 1U)),
-                         "it is no valid YAML, or a template");
+      const Diagnostic first = error.diagnostics().front();
+      given_.note_unread(file.origin(std::max(first.mark.line, 1U)),
+                         first.hint == kSaveAsUtf8 ? "it has another encoding; " + first.hint
+                                                   : "it is no valid YAML, or a template");
       return false;
     }
   };

@@ -52,6 +52,8 @@ class LogSpans {
     if (record.is_dropped) {
       return;
     }
+    require_utf8(record.method, record.line);
+    require_utf8(record.target.substr(0, record.target.find('?')), record.line);
     const std::uint64_t hash = mix_bits(++origin_.requests);
     ++by_minute_[record.start / (60 * kLogSecond)];
     timed_ += record.duration ? 1U : 0U;

@@ -8,9 +8,11 @@
 
 #include "import/configs/config_words.h"
 #include "import/configs/images.h"
+#include "import/configs/product_settings.h"
 #include "import/configs/syntaxes.h"
 #include "import/formats/input_file.h"
 #include "import/formats/manifest_reader.h"
+#include "sim/base/encoding.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 
@@ -72,6 +74,29 @@ void read_options(const Container& container, Deployed& deployed) {
   }
   deployed.configuration.settings =
       joined(std::move(deployed.configuration.settings), options.settings);
+}
+
+/// Only what reaches the scenario has to be UTF-8.
+void check_encoding(const Deployed& deployed) {
+  const auto check = [](std::string_view text, const std::string& origin) {
+    if (const std::size_t at = find_not_utf8(text); at != text.npos) {
+      refuse_at({origin}, not_utf8_message(text[at]), kSaveAsUtf8);
+    }
+  };
+  const auto check_all = [&](const std::vector<ConfigSetting>& settings) {
+    for (const ConfigSetting& one :
+         sort_settings(find_product(deployed.product), settings).written) {
+      check(one.value, one.origin);
+    }
+  };
+  check_all(deployed.configuration.settings);
+  for (const ProxyRoute& route : deployed.configuration.routes) {
+    check(route.name, route.origin);
+    check_all(route.settings);
+    for (const ProxyRoute::Server& server : route.servers) {
+      check(server.host, route.origin);
+    }
+  }
 }
 
 }  // namespace
@@ -186,6 +211,7 @@ void ManifestReader::draw_conclusions(Deployed& deployed) {
   } else if (deployed.product.empty()) {
     read_options(own, deployed);
   }
+  check_encoding(deployed);
   for (ConfigSetting& one : found.settings) {
     one.owner = deployed.name;
     if (is_among(plain_name(one.name), kSettingsWithPeers)) {

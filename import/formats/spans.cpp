@@ -12,6 +12,7 @@
 #include "import/formats/input_file.h"
 #include "import/formats/span_links.h"
 #include "import/formats/span_meaning.h"
+#include "sim/base/encoding.h"
 #include "sim/base/mix.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
@@ -321,6 +322,7 @@ std::vector<std::filesystem::path> trace_files_below(const std::string& path) {
   for (const std::filesystem::path& log : files_below(path, ".log .txt .out")) {
     std::string start(kStartBytes, ' ');
     std::ifstream(log, std::ios::binary).read(start.data(), kStartBytes);
+    start = decode_file(start);
     if (start.starts_with('{') && start.find("\"resourceSpans\"") != std::string::npos) {
       files.push_back(log);
     }

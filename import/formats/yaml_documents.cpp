@@ -11,6 +11,7 @@
 
 #include "import/configs/config_words.h"
 #include "import/formats/input_file.h"
+#include "sim/base/encoding.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
@@ -127,7 +128,8 @@ Node parse_document(const std::string& name, std::string text, Diagnostics& diag
                     .depth_max = 64,
                     .nodes_max = 1'000'000,
                     .scalar_bytes_max = std::size_t{1} << 20U,
-                    .key_bytes_max = 1024});
+                    .key_bytes_max = 1024,
+                    .allows_any_bytes_in_comments = true});
 }
 
 Node load_document(const std::shared_ptr<const Source>& file, const DocumentText& document) {
@@ -182,7 +184,9 @@ std::vector<Node> read_yaml_documents(const std::filesystem::path& file) {
       has_content |= !trimmed(line).empty() && !trimmed(line).starts_with('#');
     }
   } catch (const TableMistake& mistake) {
-    refuse_at({file, mistake.line}, mistake.message, "expected YAML or JSON");
+    refuse_at({file, mistake.line},
+              mistake.message,
+              mistake.hint == kSaveAsUtf8 ? kSaveAsUtf8 : "expected YAML or JSON");
   }
   return collected(documents,
                    [&source](const DocumentText& one) { return load_document(source, one); });

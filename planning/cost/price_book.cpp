@@ -110,6 +110,7 @@ class PriceRows {
       throw TableMistake{.message = "expected a header with item, and price or discount",
                          .hint = "write item,price,discount in the first line"};
     }
+    row.require_text(columns_.price);  // the heading may have the sign of a currency
     code_ = columns_.code;
     const std::size_t width = row.width();
     while (table_.next(row)) {
@@ -199,6 +200,7 @@ class PriceRows {
 
   /// Spreadsheets write the currency before or after the number.
   std::optional<double> read_price(TableRow row) {
+    row.require_text(columns_.price);
     const std::string written(row.at(columns_.price));
     if (is_missing(written)) {
       return std::nullopt;

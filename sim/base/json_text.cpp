@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 
 namespace napkin {

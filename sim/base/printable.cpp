@@ -1,11 +1,11 @@
 #include "sim/base/printable.h"
 
 #include <algorithm>
-#include <array>
 #include <span>
 
 #include <fmt/format.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/log_command.h"
 
 namespace napkin {
@@ -63,38 +63,7 @@ unsigned byte_at(std::string_view text, std::size_t index) {
   return static_cast<unsigned char>(text[index]);
 }
 
-std::size_t sequence_length(unsigned lead) {
-  return lead < 0x80   ? 1
-         : lead < 0xC2 ? 0
-         : lead < 0xE0 ? 2
-         : lead < 0xF0 ? 3
-         : lead < 0xF5 ? 4
-                       : 0;
-}
-
-bool is_scalar_value(char32_t value, std::size_t length) {
-  constexpr std::array<char32_t, 5> kSmallest = {0, 0, 0x80, 0x800, 0x10000};
-  const bool surrogate = value >= 0xD800 && value <= 0xDFFF;
-  return value >= kSmallest[length] && value <= 0x10FFFF && !surrogate;
-}
-
 }  // namespace
-
-CodePoint first_code_point(std::string_view text) {
-  const unsigned lead = byte_at(text, 0);
-  const std::size_t length = sequence_length(lead);
-  if (length == 0 || length > text.size()) {
-    return {};
-  }
-  char32_t value = length == 1 ? lead : lead & (0xFFU >> (length + 1));
-  for (std::size_t index = 1; index < length; ++index) {
-    if ((byte_at(text, index) & 0xC0U) != 0x80U) {
-      return {};
-    }
-    value = (value << 6U) | (byte_at(text, index) & 0x3FU);
-  }
-  return is_scalar_value(value, length) ? CodePoint{value, length, true} : CodePoint{};
-}
 
 bool is_control(char32_t code_point) {
   const bool c0 =

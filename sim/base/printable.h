@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/encoding.h"
+
 namespace napkin {
 
 /// Escapes everything that could control a terminal or a CI service that reads the log (see
@@ -18,16 +20,6 @@ namespace napkin {
 /// The width of a printable UTF-8 text on a terminal in columns: 2 for wide characters, 0 for
 /// combining ones.
 [[nodiscard]] std::size_t columns_of(std::string_view text);
-
-/// The first code point of a text, and its length in bytes.
-struct CodePoint {
-  char32_t value = 0;
-  std::size_t length = 1;
-  bool valid = false;  ///< false: not UTF-8 (overlong, surrogate, truncated); then length is 1
-};
-
-/// Requires a text that is not empty.
-[[nodiscard]] CodePoint first_code_point(std::string_view text);
 
 /// Whether a code point controls a terminal: C0 except tab and newline, DEL, C1, bidirectional
 /// controls.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
@@ -17,6 +18,7 @@
 #include "sim/script/script.h"
 #include "sim/script/script_text.h"
 #include "sim/yaml/files.h"
+#include "sim/yaml/text_checks.h"
 
 namespace napkin {
 
@@ -74,7 +76,6 @@ ScriptValue value_for_script(const Node& node) {
 
 std::optional<ScriptSource> read_script_file(const Node& name, Diagnostics& diagnostics) {
   constexpr std::size_t kBytesMax = 64'000;
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   const Parsed<std::filesystem::path> path =
       name.mark().source ? locate(*name.mark().source, name.text())
                          : Parsed<std::filesystem::path>(Mistake{"files cannot be used here"});
@@ -90,15 +91,20 @@ std::optional<ScriptSource> read_script_file(const Node& name, Diagnostics& diag
   std::string text(kBytesMax + 1, '\0');
   input->read(text.data(), std::ssize(text));
   text.resize(static_cast<std::size_t>(input->gcount()));
-  text.erase(0, text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
-  if (text.size() > kBytesMax || text.find('\0') != std::string::npos) {
-    diagnostics.error(name,
-                      quote(name.text()) + " is too long, or is no text in UTF-8",
-                      "expected Lua source text of at most 64kB");
+  if (text.size() > kBytesMax) {
+    diagnostics.error(
+        name, quote(name.text()) + " is too long", "expected Lua source text of at most 64kB");
+    return std::nullopt;
+  }
+  text = decode_file(std::move(text));
+  const auto source = std::make_shared<Source>(Source{path->string(), text});
+  // All of a script is used, because messages quote its lines.
+  if (const std::size_t at = std::min(text.find('\0'), find_not_utf8(text)); at != text.npos) {
+    diagnostics.error(mark_at(source, at), not_utf8_message(text[at]), kSaveAsUtf8);
     return std::nullopt;
   }
   DataFileWatch::note(*path);
-  return ScriptSource{text, {std::make_shared<Source>(Source{path->string(), text})}};
+  return ScriptSource{text, {source}};
 }
 
 bool names_file(const Node& script) {

@@ -165,6 +165,7 @@ class CaseHeaderReader {
     if (column.header.empty() || std::ranges::any_of(file_.options.ignore, is_listed)) {
       return {.header = column.header};
     }
+    header.require_text(index);
     column.unit = take_unit(column.header);
     if (column.header.find('(') != std::string::npos) {
       take_within(column.header, column.within, header, index);

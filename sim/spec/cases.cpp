@@ -144,6 +144,9 @@ class CaseReader {
     }
     std::string own;
     for (std::size_t index = 0; index < columns.size(); ++index) {
+      if (columns[index].role != Role::kIgnored) {
+        row.require_text(index);
+      }
       std::string text(row.at(index));
       std::ranges::replace(text, '\n', ' ');
       if (!text.empty()) {

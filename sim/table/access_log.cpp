@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/json_text.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
 #include "sim/base/text.h"
@@ -282,28 +281,28 @@ std::optional<RequestRecord> read_json_line(std::string_view text, JsonValue& ke
   return inner.starts_with('{') ? read_json_line(inner, kept, depth + 1) : read_bare_line(inner);
 }
 
-/// A line of fields such as `status:200`, between tabs or bars (LTSV), as a JSON object. Empty for
-/// any other line.
-std::string labelled_fields_as_json(std::string_view line) {
+/// A line of fields such as `status:200`, between tabs or bars (LTSV), as a JSON object. Without
+/// members for any other line.
+JsonValue labelled_fields(std::string_view line) {
   const std::string_view separator = line.contains('\t') ? "\t" : "|";
   if (!line.contains("status:") || !line.contains(separator)) {
-    return "";
+    return {};
   }
-  std::string json;
+  JsonValue object;
   while (!line.empty()) {
     std::string_view value = take_until(line, separator);
     const std::string_view label = value.contains(':') ? take_until(value, ":") : "";
     if (label.empty() || !std::ranges::all_of(label, is_name_letter)) {
-      return "";
+      return {};
     }
     const bool is_bracketed = value.starts_with('[') && value.ends_with(']');
-    json += (json.empty() ? "{" : ",") +
-            json_quote(label == "reqtime" ? "request_time"
-                       : label == "req"   ? "request"
-                                          : label) +
-            ":" + json_quote(is_bracketed ? value.substr(1, value.size() - 2) : value);
+    object.members.push_back(
+        {.key = std::string(label == "reqtime" ? "request_time"
+                            : label == "req"   ? "request"
+                                               : label),
+         .text = std::string(is_bracketed ? value.substr(1, value.size() - 2) : value)});
   }
-  return json + "}";
+  return object;
 }
 
 }  // namespace
@@ -316,8 +315,9 @@ std::optional<RequestRecord> LogLineReader::read(std::string_view line) {
       return record;
     }
   }
-  if (const std::string json = labelled_fields_as_json(line); !json.empty()) {
-    return read_json_line(json, object_, 1);
+  if (JsonValue fields = labelled_fields(line); !fields.members.empty()) {
+    object_ = std::move(fields);
+    return read_log_object(object_);
   }
   // A date with a status shows a line of a log, so a prefix can be any words before it.
   for (int words = 0; words <= kPrefixWordsMax && line.find('"') != line.npos; ++words) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/decimal.h"
+#include "sim/base/encoding.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
@@ -26,6 +27,15 @@ std::string letters_of(std::string_view text) {
     return static_cast<unsigned char>(letter) < 0x80U && !is_letter(letter) && !is_digit(letter);
   });
   return name;
+}
+
+/// The part of a heading before its bytes of another encoding. It shows whether the column is
+/// wanted, as with `time (µs)` in Latin-1.
+std::string_view readable_start(std::string_view heading) {
+  while (find_not_utf8(heading) == 0) {
+    heading.remove_prefix(1);
+  }
+  return heading.substr(0, find_not_utf8(heading));
 }
 
 bool starts_with_number(std::string_view text) {
@@ -150,6 +160,9 @@ HeadedTable::HeadedTable(std::istream& input,
       header_ = std::move(implied);
     }
   }
+  is_header_utf8_ = std::ranges::all_of(header_.cells, [](const TableCell& cell) {
+    return find_not_utf8(cell.text) == std::string_view::npos;
+  });
   std::ranges::copy_if(reader_.sample(), std::back_inserter(sample_), [this](const TableRow& row) {
     return is_value_row(row);
   });
@@ -255,7 +268,7 @@ std::optional<std::size_t> HeadedTable::find(std::string_view names, QuantityKin
   std::vector<std::string> headings;
   headings.reserve(header_.cells.size());
   for (const TableCell& cell : header_.cells) {
-    headings.push_back(read_heading(cell.text, kind).name);
+    headings.push_back(read_heading(readable_start(cell.text), kind).name);
   }
   while (!names.empty()) {
     const std::string_view name = take_until(names, " ");
@@ -268,7 +281,9 @@ std::optional<std::size_t> HeadedTable::find(std::string_view names, QuantityKin
                             "two columns have the name " + quote(name),
                             "rename one of them");
     }
-    return static_cast<std::size_t>(first - headings.begin());
+    const auto index = static_cast<std::size_t>(first - headings.begin());
+    header_.require_text(index);
+    return index;
   }
   return std::nullopt;
 }
@@ -309,6 +324,7 @@ std::vector<std::size_t> HeadedTable::number_columns() const {
         sample_, [index](const TableRow& row) { return starts_with_number(row.at(index)); });
     const bool is_row_number = index == 0 && has_header() && header_.at(0).empty();  // of pandas
     if (first != sample_.end() && !read_date(first->at(index)) && !is_row_number) {
+      header_.require_text(index);  // the caller chooses by the headings
       columns.push_back(index);
     }
   }
@@ -322,6 +338,7 @@ std::string HeadedTable::list(const std::vector<std::size_t>& columns) const {
   const std::string_view first = columns.size() > 1 ? header_.at(columns.front()) : "";
   std::size_t common = first.size();
   for (const std::size_t column : columns) {
+    header_.require_text(column);
     const auto end = std::ranges::mismatch(first, header_.at(column)).in1;
     common = std::min(common, static_cast<std::size_t>(end - first.begin()));
   }

@@ -68,7 +68,11 @@ class HeadedTable final {
 
   void rewind() { reader_.rewind(); }
 
+  /// The heading must be UTF-8 too, because it may have the unit.
   [[nodiscard]] std::string plain_number(const TableRow& row, std::size_t index) const {
+    if (!is_header_utf8_) {
+      header_.require_text(index);
+    }
     return reader_.plain_number(row, index);
   }
 
@@ -78,6 +82,7 @@ class HeadedTable final {
 
   TableReader reader_;
   TableRow header_;
+  bool is_header_utf8_ = true;
   std::uint32_t last_heading_line_ = 0;  // of the title, the header and a row of units
   std::vector<TableRow> sample_;
 };

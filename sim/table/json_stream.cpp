@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/base/encoding.h"
 #include "sim/base/parse_number.h"
 #include "sim/table/table_mistake.h"
 #include "sim/table/text_lines.h"
@@ -71,6 +72,9 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
 
   [[nodiscard]] const std::string& mistake() const { return mistake_; }
 
+  /// The cause of the mistake, if it is a byte that is not UTF-8.
+  [[nodiscard]] std::optional<char> other_byte() const { return other_byte_; }
+
   bool null() override { return add({}); }
 
   bool boolean(bool value) override { return add(value ? "true" : "false"); }
@@ -98,8 +102,16 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
 
   bool end_array() override { return close(); }
 
-  bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) override {
+  bool parse_error(std::size_t,
+                   const std::string& token,
+                   const nlohmann::json::exception& error) override {
     mistake_ = "invalid JSON";
+    const std::size_t at = find_not_utf8(token);
+    if (token.ends_with("<U+0000>")) {
+      other_byte_ = '\0';
+    } else if (at != token.npos && std::string_view(error.what()).contains("ill-formed UTF-8")) {
+      other_byte_ = token[at];
+    }
     return false;
   }
 
@@ -148,6 +160,7 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
   std::string key_;
   std::size_t values_ = 0;  // in the tree
   std::string mistake_;
+  std::optional<char> other_byte_;
 };
 
 /// Names the kind of a file that does not start like JSON.
@@ -163,7 +176,7 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
                                                       : "text that is not JSON";
   const bool is_manifest = !is_binary && (has("apiVersion:") || has("services:"));
   throw place.mistake(fmt::format("expected {}, found {}", expected, found),
-                      is_binary     ? "export as JSON, not as protobuf"
+                      is_binary     ? "export as JSON, not as protobuf, and save the file as UTF-8"
                       : is_manifest ? "pass this file with --facts"
                                     : "");
 }
@@ -190,10 +203,29 @@ std::optional<std::uint32_t> read_documents(std::string_view expected,
     if (buffer.has_ended() && !is_first) {
       return buffer.line();
     }
+    if (const std::optional<char> byte = events.other_byte(); byte && !buffer.has_ended()) {
+      throw buffer.mistake(not_utf8_message(*byte), kSaveAsUtf8);
+    }
     throw buffer.mistake(fmt::format("expected {}, found {}",
                                      expected,
                                      buffer.has_ended() ? "the end of the file" : events.mistake()),
                          buffer.has_ended() ? "the file is incomplete; copy it again" : "");
+  }
+}
+
+/// The parser takes only UTF-8. This noncharacter carries another byte through it.
+constexpr std::string_view kOtherByte = "\uFFFF";
+
+/// `others` are the bytes that `kOtherByte` has replaced; each text takes its own from the front.
+void restore_bytes(JsonValue& value, std::string_view& others) {
+  for (std::string* const text : {&value.key, &value.text}) {
+    for (std::size_t at = 0; !others.empty() && (at = text->find(kOtherByte, at)) != text->npos;) {
+      text->replace(at++, kOtherByte.size(), 1, others.front());
+      others.remove_prefix(1);
+    }
+  }
+  for (JsonValue& member : value.members) {
+    restore_bytes(member, others);
   }
 }
 
@@ -234,9 +266,20 @@ std::optional<JsonValue> parse_json_object(std::string_view text) {
     return false;
   };
   JsonEvents events(take);
-  std::istringstream input{std::string(text)};
-  return text.starts_with('{') && nlohmann::json::sax_parse(input, &events) ? std::move(last)
-                                                                            : std::nullopt;
+  std::string json;
+  std::string others;
+  for (std::size_t at = 0; (at = find_not_utf8(text)) != text.npos; text.remove_prefix(at + 1)) {
+    json.append(text.substr(0, at)).append(kOtherByte);
+    others += text[at];
+  }
+  std::istringstream input(std::move(json.append(text)));
+  if (input.peek() != '{' || !nlohmann::json::sax_parse(input, &events)) {
+    return std::nullopt;
+  }
+  if (std::string_view rest = others; last && !rest.empty()) {
+    restore_bytes(*last, rest);
+  }
+  return last;
 }
 
 }  // namespace napkin

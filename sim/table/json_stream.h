@@ -46,7 +46,7 @@ std::optional<std::uint32_t> read_json(std::istream& input,
                                        std::string_view expected,
                                        const JsonTaker& take);
 
-/// Nothing if the text is not exactly one object.
+/// Nothing if the text is not exactly one object. Its strings may have bytes that are not UTF-8.
 [[nodiscard]] std::optional<JsonValue> parse_json_object(std::string_view text);
 
 }  // namespace napkin

@@ -15,6 +15,7 @@
 #include "sim/table/load_tool_columns.h"
 #include "sim/table/request_order.h"
 #include "sim/table/request_records.h"
+#include "sim/table/text_lines.h"
 #include "sim/table/time_column.h"
 
 namespace napkin {
@@ -41,6 +42,9 @@ class RecordingBuilder {
                           std::string_view key) {
     if (recording.requests.size() == kRequestsMax) {
       throw TableMistake{line, 1, "the file has too many requests", "at most 20M"};
+    }
+    for (const std::string_view field : {method, operation, key}) {
+      require_utf8(field, line);
     }
     Recording::Request request{.operation = index_of(name_of(method, operation), line),
                                .has_key = !key.empty()};

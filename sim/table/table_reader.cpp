@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/decimal.h"
+#include "sim/base/encoding.h"
 #include "sim/base/text.h"
 
 namespace napkin {
@@ -81,7 +82,17 @@ std::size_t TableRow::filled_cells() const {
       std::ranges::count_if(cells, [](const TableCell& cell) { return !cell.text.empty(); }));
 }
 
+void TableRow::require_text(std::size_t index) const {
+  if (index < cells.size()) {
+    require_utf8(cells[index].text, line, cells[index].column);
+  }
+}
+
 TableMistake TableRow::mistake(std::size_t index, std::string message, std::string hint) const {
+  if (const std::size_t byte = find_not_utf8(at(index)); byte != std::string_view::npos) {
+    message = not_utf8_message(at(index)[byte]);
+    hint = kSaveAsUtf8;
+  }
   return {
       line, index < cells.size() ? cells[index].column : 1, std::move(message), std::move(hint)};
 }
@@ -154,6 +165,7 @@ void TableReader::find_decimal_mark() {
 }
 
 std::string TableReader::plain_number(const TableRow& row, std::size_t index) const {
+  row.require_text(index);
   const std::string_view text = row.at(index);
   WrittenNumber number = split_number(text);
   if ((number.with_point.empty() && number.with_comma.empty()) || !may_be_unit(number.rest)) {

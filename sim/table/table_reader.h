@@ -35,6 +35,11 @@ struct TableRow {
   [[nodiscard]] std::size_t width() const;
 
   [[nodiscard]] std::size_t filled_cells() const;
+
+  /// Throws unless the cell is UTF-8. Only the cells that a reader uses have to be.
+  void require_text(std::size_t index) const;
+
+  /// If the cell is not UTF-8, the mistake says that instead.
   [[nodiscard]] TableMistake mistake(std::size_t index,
                                      std::string message,
                                      std::string hint = {}) const;
@@ -60,7 +65,7 @@ class TableReader final {
   void keep_number_signs() { has_trailing_comments_ = false; }
 
   /// A cell with its leading number in plain form: `1.234,5 ms` gives `1234.5 ms`. Another text is
-  /// returned as it is. Throws if the number has two readings.
+  /// returned as it is. Throws if the number has two readings, or if the cell is not UTF-8.
   [[nodiscard]] std::string plain_number(const TableRow& row, std::size_t index) const;
 
  private:

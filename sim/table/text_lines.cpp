@@ -6,7 +6,6 @@
 
 #include <zlib.h>
 
-#include "sim/base/printable.h"
 #include "sim/table/table_mistake.h"
 
 namespace napkin {
@@ -15,50 +14,15 @@ namespace {
 constexpr std::size_t kBlockBytes = std::size_t{1} << 16U;
 constexpr std::uint64_t kTextBytesMax = std::uint64_t{8} << 30U;
 constexpr std::uint32_t kLinesMax = 300'000'000;
-constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
 constexpr const char* kSaveAsCsv = "save the table as CSV, in UTF-8";
 
-void append_utf8(std::string& text, std::uint32_t point) {
-  const unsigned further = point < 0x80U ? 0 : point < 0x800U ? 1 : point < 0x10000U ? 2 : 3;
-  const std::uint32_t lead = further == 0 ? 0 : (0xFF80U >> further) & 0xFFU;
-  text += static_cast<char>(lead | (point >> (6 * further)));
-  for (unsigned left = further; left > 0; --left) {
-    text += static_cast<char>(0x80U | ((point >> (6 * (left - 1))) & 0x3FU));
-  }
-}
-
-bool is_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const bool is_ascii = static_cast<unsigned char>(text.front()) < 0x80U;
-    const CodePoint point = is_ascii ? CodePoint{.valid = true} : first_code_point(text);
-    if (!point.valid) {
-      return false;
-    }
-    text.remove_prefix(point.length);
-  }
-  return true;
-}
-
-std::string from_windows_1252(std::string_view text) {
-  constexpr std::u16string_view kFrom128 = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
-  std::string result;
-  for (const char letter : text) {
-    const std::uint32_t byte = static_cast<unsigned char>(letter);
-    append_utf8(result, byte >= 0x80U && byte < 0xA0U ? kFrom128[byte - 0x80U] : byte);
-  }
-  return result;
-}
-
 void refuse_other_formats(std::string_view start) {
-  using std::string_view_literals::operator""sv;
   static constexpr std::pair<std::string_view, std::string_view> kFormats[] = {
       {"PK\x03\x04", "an Excel workbook or a ZIP archive"},
       {"\xD0\xCF\x11\xE0", "an Excel workbook"},
       {"PAR1\x15", "a Parquet file"},
       {"\x28\xB5\x2F\xFD", "compressed with zstd, not gzip"},
       {"\xFD\x37zXZ", "compressed with xz, not gzip"},
-      {"\xFF\xFE\0\0"sv, "in UTF-32"},
-      {"\0\0\xFE\xFF"sv, "in UTF-32"},
       {"<?xml", "XML"}};
   if (start.starts_with("<?xml") && start.find("<testResults") != start.npos) {
     throw TableMistake{.message = "napkin does not read the XML results of JMeter",
@@ -72,6 +36,12 @@ void refuse_other_formats(std::string_view start) {
 }
 
 }  // namespace
+
+void require_utf8(std::string_view field, std::uint32_t line, std::uint32_t column) {
+  if (const std::size_t at = find_not_utf8(field); at != field.npos) {
+    throw TableMistake{line, column, not_utf8_message(field[at]), kSaveAsUtf8};
+  }
+}
 
 /// The bytes of the file, after decompression.
 class TextLines::Bytes {
@@ -156,7 +126,6 @@ void TextLines::rewind() {
   block_ = bytes_->next();
   position_ = number_ = 0;
   follows_return_ = false;
-  undecoded_.clear();
   // A file that was truncated while its program wrote on begins with zeros.
   if (block_.starts_with(std::string(4, '\0'))) {
     while (!block_.empty() && block_.find_first_not_of('\0') == block_.npos) {
@@ -165,50 +134,16 @@ void TextLines::rewind() {
     block_.erase(0, block_.find_first_not_of('\0'));
   }
   refuse_other_formats(block_);
-  const std::size_t zero = block_.find('\0');
-  encoding_ = block_.starts_with("\xFF\xFE") || zero == 1   ? Encoding::kLittleEndian
-              : block_.starts_with("\xFE\xFF") || zero == 0 ? Encoding::kBigEndian
-                                                            : Encoding::kBytes;
-  if (encoding_ != Encoding::kBytes) {
-    decode_utf16(std::string(block_));
-  }
-}
-
-void TextLines::decode_utf16(const std::string& bytes) {
-  undecoded_ += bytes;
-  block_.clear();
-  const std::size_t high = encoding_ == Encoding::kLittleEndian ? 1 : 0;
-  const auto unit_at = [&](std::size_t at) {
-    const auto byte = [&](std::size_t index) -> std::uint32_t {
-      return static_cast<unsigned char>(undecoded_[at + index]);
-    };
-    return (byte(high) << 8U) | byte(1 - high);
-  };
-  std::size_t at = 0;
-  for (; at + 2 <= undecoded_.size(); at += 2) {
-    std::uint32_t point = unit_at(at);
-    if ((point & 0xFC00U) == 0xD800U) {  // the first half of a surrogate pair
-      if (at + 4 > undecoded_.size()) {
-        break;
-      }
-      at += 2;
-      point = 0x10000U + ((point & 0x3FFU) << 10U) + (unit_at(at) & 0x3FFU);
-    }
-    append_utf8(block_, point);
-  }
-  undecoded_.erase(0, at);
+  decoder_.begin(block_);
+  block_ = decoder_.decode(std::move(block_));
 }
 
 bool TextLines::fill() {
   std::string bytes = bytes_->next();
-  const bool has_more = !bytes.empty();
+  const bool has_bytes = !bytes.empty();
   position_ = 0;
-  if (encoding_ == Encoding::kBytes) {
-    block_ = std::move(bytes);
-  } else {
-    decode_utf16(bytes);
-  }
-  return has_more;
+  block_ = decoder_.decode(std::move(bytes));
+  return has_bytes || !block_.empty();
 }
 
 bool TextLines::next_block(std::string& block) {
@@ -243,13 +178,13 @@ bool TextLines::next(std::string& line) {
   if (++number_ > kLinesMax) {
     throw TableMistake{.message = "the file has too many lines", .hint = "at most 300M"};
   }
-  if (line.find('\0') != std::string::npos) {
-    throw TableMistake{number_, 1, "expected text, found a zero byte", kSaveAsCsv};
+  if (line.contains('\0')) {
+    throw TableMistake{number_, 1, not_utf8_message('\0'), kSaveAsUtf8};
   }
-  line.erase(0, line.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0);
-  if (!is_utf8(line)) {
-    line = from_windows_1252(line);
+  if (decoder_.converts()) {
+    require_utf8(line, number_);  // a damaged character may have taken a separator with it
   }
+  line.erase(0, line.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
   return true;
 }
 

@@ -5,11 +5,17 @@
 #include <istream>
 #include <memory>
 #include <string>
+#include <string_view>
+
+#include "sim/base/encoding.h"
 
 namespace napkin {
 
-/// Streams the lines of a file as UTF-8. The file may be compressed with gzip, and its text may be
-/// UTF-8, UTF-16 or Windows-1252. A line ends with LF, CR LF or CR. Throws TableMistake.
+/// Throws a TableMistake at this place if a field is not UTF-8.
+void require_utf8(std::string_view field, std::uint32_t line, std::uint32_t column = 1);
+
+/// Streams the lines of a file, which may be compressed with gzip. A line ends with LF, CR LF or
+/// CR. The caller checks that the fields which it uses are UTF-8. Throws TableMistake.
 class TextLines final {
  public:
   static constexpr std::size_t kLineBytesMax = std::size_t{16} << 20U;
@@ -35,15 +41,12 @@ class TextLines final {
 
  private:
   class Bytes;
-  enum class Encoding : std::uint8_t { kBytes, kLittleEndian, kBigEndian };
 
   bool fill();
-  void decode_utf16(const std::string& bytes);
 
   std::istream& input_;
   std::unique_ptr<Bytes> bytes_;
-  Encoding encoding_ = Encoding::kBytes;
-  std::string undecoded_;  // the start of a UTF-16 character at the end of a block
+  TextDecoder decoder_;
   std::string block_;
   std::size_t position_ = 0;
   bool follows_return_ = false;

@@ -16,6 +16,7 @@
 #include <yaml-cpp/mark.h>
 #include <yaml-cpp/parser.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/yaml/files.h"
 #include "sim/yaml/text_checks.h"
@@ -339,15 +340,17 @@ Node load_file(const std::filesystem::path& path,
   source->text.resize(limits.file_bytes_max + 1);
   file->read(source->text.data(), static_cast<std::streamsize>(source->text.size()));
   source->text.resize(static_cast<std::size_t>(file->gcount()));
-  if (source->text.starts_with(kByteOrderMark)) {
-    source->text.erase(0,
-                       kByteOrderMark.size());  // keeps the columns of the first line correct
+  if (source->text.size() <= limits.file_bytes_max) {
+    source->text = decode_file(std::move(source->text));
   }
   replace_lone_returns(source->text);
   source->text.shrink_to_fit();
   const bool is_chosen_by_scenario = origin == Origin::kBase || std::filesystem::is_symlink(path);
   if (is_chosen_by_scenario && !claims_to_be_scenario(source->text)) {
-    diagnostics.error(Mark{source}, "this is not a scenario", "a scenario has the key napkin: 1");
+    diagnostics.error(
+        Mark{source},
+        "this is not a scenario",
+        source->text.contains('\0') ? kSaveAsUtf8 : "a scenario has the key napkin: 1");
     return {};
   }
   return load_text(std::move(source), diagnostics, limits);

@@ -19,6 +19,7 @@ struct LoadLimits {
   std::size_t keys_max = 1'024;  ///< of one map
   std::size_t scalar_bytes_max = 4'096;
   std::size_t key_bytes_max = 128;
+  bool allows_any_bytes_in_comments = false;  ///< then only keys and values must be UTF-8
 };
 
 /// Parses a YAML text into a tree. Supports maps, lists and scalars in block or flow style, and

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 
@@ -42,24 +43,22 @@ bool check_brackets(const std::shared_ptr<const Source>& source,
   return true;
 }
 
-std::string complaint(std::string_view text, const CodePoint& point) {
-  if (!point.valid) {
-    return fmt::format("the byte {} is not UTF-8", printable(text.substr(0, 1)));
-  }
-  return fmt::format("the control character {} is not allowed in a scenario",
-                     printable(text.substr(0, point.length)));
-}
-
-bool check_characters(const std::shared_ptr<const Source>& source, Diagnostics& diagnostics) {
+bool check_characters(const std::shared_ptr<const Source>& source,
+                      Diagnostics& diagnostics,
+                      const LoadLimits& limits) {
   const std::string_view text = source->text;
   std::size_t position = text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0;
   std::size_t reported = 0;
   while (position < text.size() && reported < kReportedMax) {
     const CodePoint point = first_code_point(text.substr(position));
-    if (!point.valid || is_control(point.value)) {
+    if (point.valid ? point.value == 0 : !limits.allows_any_bytes_in_comments) {
+      diagnostics.error(mark_at(source, position), not_utf8_message(text[position]), kSaveAsUtf8);
+      return false;
+    }
+    if (point.valid && is_control(point.value)) {
       diagnostics.error(mark_at(source, position),
-                        complaint(text.substr(position), point),
-                        point.valid ? "" : "save the file as UTF-8");
+                        fmt::format("the control character {} is not allowed in a scenario",
+                                    printable(text.substr(position, point.length))));
       ++reported;
     }
     position += point.length;
@@ -149,7 +148,7 @@ Mark mark_at(std::shared_ptr<const Source> source, std::size_t position) {
 bool check_text(const std::shared_ptr<const Source>& source,
                 Diagnostics& diagnostics,
                 const LoadLimits& limits) {
-  return check_size(source, diagnostics, limits) && check_characters(source, diagnostics) &&
+  return check_size(source, diagnostics, limits) && check_characters(source, diagnostics, limits) &&
          check_brackets(source, diagnostics, limits);
 }
 

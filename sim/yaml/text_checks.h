@@ -11,9 +11,6 @@
 
 namespace napkin {
 
-/// The optional byte order mark of UTF-8; it is ignored.
-inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-
 /// Checks a source before it is parsed: size, UTF-8, control characters, and whether it may contain
 /// more nodes than the limits allow. Returns false after a mistake; the text must not be parsed
 /// then.

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
@@ -77,6 +78,11 @@ void TreeBuilder::count_node(const Mark& mark) {
 
 void TreeBuilder::add_scalar(std::string text, Mark mark, ScalarLook look, std::size_t anchor) {
   count_node(mark);
+  if (const std::size_t byte =
+          limits_.allows_any_bytes_in_comments ? find_not_utf8(text) : text.npos;
+      byte != text.npos) {
+    stop(mark, not_utf8_message(text[byte]), kSaveAsUtf8);
+  }
   if (anchor != 0) {
     anchors_[anchor] = Node::scalar(text, mark, look);
   }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 

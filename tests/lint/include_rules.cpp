@@ -26,6 +26,7 @@ const std::vector<Package>& packages() {
       {"CLI/", {"cli/options.cpp"}},
       {"boost/graph/", {"sim/model", "models/algorithms"}},
       {"boost/math/", {"sim/stats", "sim/model", "sim/run"}},
+      {"boost/nowide/", {"sim/base"}},
       {"mpi.h", {"cli/mpi"}},
       {"fmt/", {"sim", "planning", "teaching", "models", "reports", "import", "cli"}},
       {"nlohmann/", {"sim/table", "reports", "cli"}},

@@ -215,7 +215,9 @@ def check_acceptance():
     line, = (one for one in napkin(1, "compare", "--base=main", "designs", "-v").splitlines() if one.endswith("#"))
     write({ACCEPTED: old + line})
     assert f"{ACCEPTED}:2:" in napkin(2, "compare", "--base=main", "designs")
-    write({ACCEPTED: old + line + " the shop has closed\n"})
+    pathlib.Path(ACCEPTED).write_text(old + line + " the café has closed\n", encoding="cp1252")
+    assert f"{ACCEPTED}:2:1: error: expected text in UTF-8" in napkin(2, "compare", "--base=main", "designs")
+    pathlib.Path(ACCEPTED).write_text(old + line + " the shop has closed\n", encoding="utf-16")
     assert rows(gate(0)[SHOP], "accepted")["design"]["accepted"] == "the shop has closed"
 
 
@@ -242,7 +244,7 @@ def check_nothing_is_skipped():
     pathlib.Path("designs/live.yaml").unlink()
     pathlib.Path("designs/live.yaml").symlink_to("store.yaml")
     napkin(1, "compare", "--base=main", "designs/live.yaml")
-    pathlib.Path(SALE).write_text(FILES[SHOP], encoding="utf-16")
+    pathlib.Path(SALE).write_text(FILES[SHOP], encoding="utf-16-le")  # without a byte order mark
     assert "sale.yaml" in napkin(2, "compare", "--base=main", SALE)
 
 

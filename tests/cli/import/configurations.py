@@ -85,6 +85,21 @@ class Case(Folder):
 
 
 class Findings(Case):
+    def test_only_the_used_parts_of_a_configuration_must_be_utf8(self) -> None:
+        compose, conf = self.folder / "stack/compose.yaml", self.folder / "stack/lb.conf"
+        self.init({"compose.yaml": LB % "./lb.conf", "lb.conf": LB_CONF})
+        expected = self.settings("lb")
+        compose.write_text(LB % "./lb.conf" + "# café\n", encoding="cp1252")
+        for text, encoding in ((LB_CONF + "add_header Shop café;  # für uns\n", "cp1252"), (LB_CONF, "utf-16")):
+            conf.write_text(text, encoding=encoding)
+            self.init({})
+            self.assertEqual(self.settings("lb"), expected)
+        for text, encoding, line in ((LB_CONF.replace("2s", "2µs"), "cp1252", 5), (LB_CONF, "utf-16-le", 1)):
+            conf.write_text(text, encoding=encoding)
+            self.assertRegex(self.create(None, "stack/lb.conf", status=(2,)), f"lb.conf:{line}:.*as UTF-8")
+        compose.write_text("services:\n  café: {build: .}\n", encoding="cp1252")
+        self.assertRegex(self.create(None, "stack/compose.yaml", status=(2,)), "compose.yaml:2:.*as UTF-8")
+
     def test_a_service_keeps_the_strategy_of_its_deployment(self) -> None:
         manifest = """{apiVersion: apps/v1, kind: Deployment, metadata: {name: api},
  spec: {strategy: %s, template: {spec: {containers: [{name: api, image: api}]}}}}"""

@@ -264,8 +264,8 @@ class HostileScripts(InFolder):
                                  rf"^hostile.lua:2:\d+: error: .*{re.escape(message)}")
 
     def test_files_that_are_no_source_text(self):
-        for content, message in ((b"\x1bLuaT\x00\x19\x93\r\n\x1a\n", "no text in UTF-8"),
-                                 (b"\x1bLuaT\x01\x19\x93\r\n\x1a\n", "binary chunk"),
+        for content, message in ((b"\x1bLuaT\x00\x19\x93\r\n\x1a\n", "expected text in UTF-8"),
+                                 (b"\x1bLuaT\x01\x19\r\n\x1a\n", "binary chunk"),
                                  (b"--" + b"x" * 64_000, "too long")):
             with self.subTest(message):
                 self.assertRegex(self.first_line("balancer", content), rf"^(?=.*hostile.lua).*{message}")

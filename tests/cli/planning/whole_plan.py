@@ -161,7 +161,7 @@ run: {duration: 20s, warm_up: 5s}
     near(amounts(euros)["pg", "machines"], lines["pg", "machines"] * 0.92 * 0.9)
     near(answer(0, "estimate", "zones.yaml", "--run", "--prices", source / "scenarios/prices.csv")["bill"]["total"],
          bill["total"])
-    Path("own.csv").write_text("Our prices\n\nItem;Price (€)\nm7g.xlarge;0,10 €\nusd;0,9\n", encoding="cp1252")
+    Path("own.csv").write_text("Our prices\n\nItem;Price (€)\nm7g.xlarge;0,10 €\nusd;0,9\n", encoding="utf-16")
     near(amounts(answer(0, "estimate", "zones.yaml", "--prices", "own.csv")["bill"])["api", "machines"], 3 * 73)
     for text, message in (("item,price\nm7g.lage,1", 'own.csv:2:1: .*did you mean "m7g.large"'),
                           ("item,price,currency\nm7g.large,1,EUR", "no exchange rate"),
@@ -170,6 +170,8 @@ run: {duration: 20s, warm_up: 5s}
                           ("item,price\nm7g.large,0,5", "more cells than the header")):
         Path("own.csv").write_text(text, encoding="utf-8")
         says(ends(2, "estimate", "zones.yaml", "--prices", "own.csv"), message)
+    Path("own.csv").write_text("Item;Price (€)\nm7g.xlarge;0,10\nusd;0,9\n", encoding="cp1252")
+    says(ends(2, "estimate", "zones.yaml", "--prices", "own.csv"), "own.csv:1:6: .*expected text in UTF-8")
 
 
 CHECKS = [check_the_plan, check_pandas, check_impossible_plans, check_combined_questions, check_the_bill]

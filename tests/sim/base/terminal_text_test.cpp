@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "sim/base/encoding.h"
 #include "sim/base/printable.h"
 #include "tests/hostile_texts.h"
 

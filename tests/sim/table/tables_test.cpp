@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <bit>
 #include <fstream>
 #include <iterator>
 #include <sstream>
@@ -42,12 +43,17 @@ std::string gzipped(std::string text) {
   return packed;
 }
 
-std::string in_utf16(const std::string& ascii) {
-  std::string text = "\xFF\xFE";
-  for (const char letter : ascii) {
-    text += {letter, '\0'};
+/// The code units of a text as bytes.
+template <class Unit>
+std::string bytes_of(const std::basic_string<Unit>& text, std::endian order) {
+  std::string bytes;
+  for (const Unit unit : text) {
+    for (std::size_t index = 0; index < sizeof(Unit); ++index) {
+      const std::size_t place = order == std::endian::little ? index : sizeof(Unit) - 1 - index;
+      bytes += static_cast<char>(unit >> (8 * place));
+    }
   }
-  return text;
+  return bytes;
 }
 
 Recording recording_of(const std::string& text, const TableOptions& options = {}) {
@@ -110,11 +116,10 @@ TEST(RecordedRequests, AreTheSameInEveryUsualForm) {
   for (const std::string& text : std::vector<std::string>{
            clean,
            "\xEF\xBB\xBF" + clean,
-           in_utf16(clean),
            gzipped("0s,get,17\n") + gzipped("1.25s,put,USER#1"),
            "0s, get, 17  # hot\r\n\r\n,,\r\n1.25s,\tput,\tUSER#1\r\n",
            "1.25s,put,\"a,\"\"b\nc\"\r\"0s\",\"get\",\"17\"\r",
-           "0s;get;17\n1,25s;put;caf\xE9s\n",
+           "0s;get;17\n1,25s;put;USER#1\n",
            ("Our load\n\n\tOFFSET\tOperation\tKey\tNotes\n\t0s\tget\t17\t\n\t1,25 "
             "s\tput\tUSER#1\tx\n"),
            "# time (ms), op, key\n500,get,17\n1750,put,USER#1\n",
@@ -124,6 +129,57 @@ TEST(RecordedRequests, AreTheSameInEveryUsualForm) {
            "time,op,key\n2026-03-31T23:59:59.5Z,get,17\n2026-04-01T02:00:00.75+02:00,put,USER#1\n",
            "time,op,key\n3/31/2026 11:59:59.5 PM,get,17\n4/1/2026 12:00:00.75 AM,put,USER#1\n"}) {
     EXPECT_EQ(requests(text), "0 get 17 0;1250 put 6 0;") << text;
+  }
+}
+
+TEST(Encodings, FollowTheByteOrderMark) {
+  for (const std::endian order : {std::endian::little, std::endian::big}) {
+    for (const std::string& text : {bytes_of<char16_t>(u"\uFEFF0s,é😀,17\n", order),
+                                    bytes_of<char32_t>(U"\uFEFF0s,é😀,17\n", order)}) {
+      EXPECT_EQ(requests(text), "0 é😀 17 0;");
+      EXPECT_EQ(requests(gzipped(text)), "0 é😀 17 0;");
+    }
+  }
+}
+
+TEST(Encodings, KeepACharacterAtTheEndOfABlock) {
+  // The first half of the pair is the last unit of the first 64 KiB.
+  const std::u16string text = u"\uFEFF" + std::u16string(32'763, u'\n') + u"0s,😀,17\n";
+  EXPECT_EQ(requests(bytes_of(text, std::endian::little)), "0 😀 17 0;");
+}
+
+TEST(Encodings, OfOtherKindsAreRefusedAtTheirLine) {
+  const auto refusal = [](int line, const char* byte) {
+    return fmt::format(
+        "{}: expected text in UTF-8, found the byte \\x{} | save the file as UTF-8", line, byte);
+  };
+  EXPECT_EQ(requests("0s,get,17\n1s,get,caf\xE9\n"), refusal(2, "e9"));
+  EXPECT_EQ(requests("0s,get,17\n1s,l\xF6sch,17\n"), refusal(2, "f6"));
+  EXPECT_EQ(requests("time (\xB5s),op\n0,get\n"), refusal(1, "b5"));
+  EXPECT_EQ(milliseconds("5ms\n7\xB5s\n"), refusal(2, "b5"));
+  EXPECT_EQ(milliseconds("latency (\xB5s),wait (ms)\n5,7\n"), refusal(1, "b5"));
+  for (const std::endian order : {std::endian::little, std::endian::big}) {
+    EXPECT_EQ(requests(bytes_of<char16_t>(u"0s,get,17\n", order)), refusal(1, "00"));
+    EXPECT_EQ(requests(bytes_of<char16_t>(u"\uFEFF0s,get\n1s,\xD83D,17\n", order)),
+              refusal(2, "ed"));
+    EXPECT_EQ(requests(bytes_of<char16_t>(u"\uFEFF0s,get\n1s,get", order) + "x"), refusal(2, "ff"));
+  }
+}
+
+TEST(Encodings, OfUnusedColumnsDoNotMatter) {
+  EXPECT_EQ(requests("# f\xFCr uns\ntime,op,Gr\xFCnde\n0s,get,caf\xE9\n"), "0 get 0 0;");
+}
+
+TEST(Encodings, MatterForThePathOfALogButNotForItsUserAgent) {
+  for (const char* const format :
+       {R"(1.2.3.4 - - [01/Jan/2026:00:00:00 +0000] "GET {0} HTTP/1.1" 200 5 "-" "{1}")",
+        R"({{"agent":"{1}","time_iso8601":"2026-01-01T00:00:00Z","request":"GET {0} HTTP/1.1"}})",
+        "ua:{1}\ttime_iso8601:2026-01-01T00:00:00Z\treq:GET {0} HTTP/1.1\tstatus:200"}) {
+    const auto read = [format](const char* path) {
+      return requests(fmt::format(fmt::runtime(format), path, "Caf\xE9"), {.spread = false});
+    };
+    EXPECT_EQ(read("/menü"), "0 GET /menü 6 0;") << format;
+    EXPECT_THAT(read("/men\xFC"), HasSubstr("1: expected text in UTF-8, found the byte \\xfc"));
   }
 }
 

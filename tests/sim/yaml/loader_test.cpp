@@ -103,9 +103,9 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{"{: 1}", ":1:2", "a key is empty"},
         Mistake{"{'': 1}", ":1:2", "a key is empty"},
         Mistake{"? [a]\n: 1", ":1:3", "expected a word as key"},
-        Mistake{"a: \xff", ":1:4", "is not UTF-8"},
+        Mistake{"a: \xff", ":1:4", "in UTF-8, found the byte \\xff"},
         Mistake{"a: \x1b[2J", ":1:4", "the control character \\x1b"},
-        Mistake{std::string("a: \0b", 5), ":1:4", "the control character \\x00"},
+        Mistake{std::string("a: \0b", 5), ":1:4", "save the file as UTF-8"},
         Mistake{"a: \"\\e[2J\"", ":1:4", "a control character is not allowed in a value"},
         Mistake{"a: \"\\u202e\"", ":1:4", "a control character is not allowed in a value"},
         Mistake{"a: \xe2\x80\xae", ":1:4", "the control character \\u{202e}"},
@@ -191,6 +191,14 @@ TEST(Loader, ReadsAFile) {
   const Node node = load_file(path, diagnostics, Origin::kBase);
   EXPECT_EQ(yaml_text(node), "{napkin: 1, a: 1}");
   EXPECT_EQ(node.at("a").mark().origin(), Origin::kBase);
+}
+
+TEST(Loader, ReadsTheEncodingThatAByteOrderMarkNames) {
+  const ScratchFolder scratch;
+  const std::filesystem::path path = scratch.path() / "a.yaml";
+  std::ofstream(path) << std::string("\xFE\xFF\0k\0:\0 \0\xE9", 10);
+  Diagnostics diagnostics;
+  EXPECT_EQ(load_file(path, diagnostics).at("k").text(), "é");
 }
 
 // An untrusted author chooses the file that a scenario extends. So the messages must not show the
