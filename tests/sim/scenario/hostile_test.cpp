@@ -172,7 +172,7 @@ TEST(Hostile, AMistakenFileIsRefusedWithItsReason) {
       {"more than a mebibyte", "at most 1048576 bytes"},
       {"UTF-16", "UTF-8"},
       {"UTF-32", "UTF-8"},
-      {"NUL first", "control character"},
+      {"NUL first", "UTF-8"},
       {"only a byte order mark", "the scenario is empty"},
       {"recursive anchor", "cannot be inside the value that it repeats"},
       {"recursive key", "cannot be inside the value that it repeats"},
