@@ -125,8 +125,8 @@ class Words(WithDesigns):
         shutil.copytree(HERE.parents[2] / "scenarios/questions", self.folder / "questions")
         own = "napkin: 1\nextends: questions/ids.yaml\nrounds: {answers: {hints: [Of the round.]}}\n"
         for change, hint in (("", "Random ids"), ("checks: null", "Of the round."),
-                              ("edition_2: {checks: {random_ids: {hints: [Of the check.]}}}", "Of the check."),
-                              ("edition_2: {checks: null}", "Of the round.")):
+                             ("edition_2: {checks: {random_ids: {hints: [Of the check.]}}}", "Of the check."),
+                             ("edition_2: {checks: null}", "Of the round.")):
             with self.subTest(change):
                 (self.folder / "own.yaml").write_text(own + change, encoding="utf-8")
                 self.assertIn(hint, self.lost("uuids", "answers", "--question=own.yaml")["hints"][0])
