@@ -25,7 +25,6 @@ about: Five ways to number things. Which ids are unique, which are in order, and
 
 params:
   clock_back: refuse
-  ticket_servers: 1                                 # of two, one has the even and one the odd numbers
   in_order: [{branch: [{when: second < first, steps: [{fail: unavailable}]}, {steps: []}]}]
 
 components:
@@ -52,13 +51,7 @@ components:
       primary:
         - branch: [{share: 70%, steps: [{call: odd.next, as: id}]}, {share: 30%, steps: [{call: even.next, as: id}]}]
         - {return: ok, value: id}
-      ticket:                                       # each ticket server has an equal share of the 1M users
-        - steps:
-            - set: {server: "user * {ticket_servers} / 1M"}         # a key or a value drops the fraction
-            - branch:
-                - {when: server < 1, steps: [{call: tickets.next, as: id}]}
-                - steps: [{call: more_tickets.next, key: server, as: id}]
-        - {return: ok, value: "id * {ticket_servers} + server"}
+      ticket: [{call: tickets.next, as: id}, {return: ok, value: id}]
   odd: {kind: auto_increment, primary: 1, primaries: 2}
   even: {kind: auto_increment, primary: 2, primaries: 2}
   tickets: {kind: tickets}
@@ -99,15 +92,6 @@ components:
       uuids_4: [{call: web.uuid, as: first}, {wait: 2ms}, {call: web.uuid, as: second}, {steps: "{in_order}"}]
       uuids_7: [{call: web.uuid_7, as: first}, {wait: 2ms}, {call: web.uuid_7, as: second}, {steps: "{in_order}"}]
       primaries: [{call: web.primary, as: first}, {wait: 2ms}, {call: web.primary, as: second}, {steps: "{in_order}"}]
-
-  # The ticket servers with the numbers 1 and above. `tickets` is server 0, so the first replica stays idle.
-  more_tickets:
-    kind: service
-    belongs_to: test
-    replicas: "{ticket_servers}"
-    balance: by_number
-    holds: {numbers: {kind: tickets}}
-    on: {next: [{call: numbers.next, as: id}, {return: ok, value: id}]}
 
 run: {seed: 1, duration: 5s}
 

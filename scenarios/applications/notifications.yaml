@@ -27,8 +27,6 @@ about: One of four providers cannot be reached. The other channels do not notice
 
 params:
   provider: {wait: {p50: 80ms, p99: 300ms}}
-  send: ["{provider}"]                              # the steps of each provider
-  memory: {}                                        # what each provider holds for these steps
   retry: {retries: 10, cap: 500ms}
 
 regions: {home: {}, town: {}, abroad: {}}
@@ -80,15 +78,14 @@ components:
   templates: {kind: sql, rows: 4}
   tracking: {kind: lists}
 
-  apple: {kind: service, region: abroad, holds: "{memory}", on: {send: [{steps: "{send}"}, {call: iphones.add, key: value}]}}
-  google: {kind: service, holds: "{memory}", on: {send: "{send}"}}
-  telecom: {kind: service, holds: "{memory}", on: {send: "{send}"}}
+  apple: {kind: service, region: abroad, on: {send: ["{provider}", {call: iphones.add, key: value}]}}
+  google: {kind: service, on: {send: ["{provider}"]}}
+  telecom: {kind: service, on: {send: ["{provider}"]}}
   mailer:
     kind: service
-    holds: "{memory}"
     on:
       send:
-        - steps: "{send}"
+        - "{provider}"
         - {call: mailboxes.add, key: value}
         - branch:
             - {when: key == 5, steps: [{call: mails_to_5.add}]}

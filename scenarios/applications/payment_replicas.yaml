@@ -18,9 +18,7 @@ napkin: 1
 name: Retry at another server
 about: A retry reaches a replica that does not know the payment yet, and charges the card again.
 
-params:
-  patience: 500ms
-  lag: 0s                                           # further time until any copy knows a charged payment
+params: {patience: 500ms}
 
 regions: {city: {}, bank: {}}
 links: [{between: [city, bank], latency: 5ms}]
@@ -42,12 +40,7 @@ components:
     region: bank
     on:
       charge:
-        - call: keys.read
-          not_found:
-            - branch:
-                - when: "{lag / 1ns} > 0"
-                  steps: [{call: charges.add}, {respond: ok}, {wait: "{lag}"}, {call: keys.write, timeout: 10s}]
-                - steps: [{call: keys.write, timeout: 10s}, {call: charges.add}]
+        - {call: keys.read, not_found: [{call: keys.write, timeout: 10s}, {call: charges.add}]}
   keys: {kind: sql, region: bank, rows: 0, replicas: 2, read_from: replicas, cores: 16, read: 100us, write: 1ms, apply: 1ms}
   charges: {kind: journal, region: bank}
 
