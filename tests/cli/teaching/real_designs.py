@@ -2,7 +2,7 @@
 
 The reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
-A wrong design also has `hint`, a pattern of its first hint, which must be about its own flaw.
+A wrong design also has `hint`, a pattern of its first hint, which must be about its own flaw; "" tests no hint.
 A change with `round: all` is another right design, which must pass each round.
 A change with `corrected: true` guards the correction of a wrong result, or a checker, so CI must judge it.
 A change with `search: false` tests only its round and its first hint. The search for a last hint can take a minute.

@@ -216,3 +216,18 @@
   says: largest item is messages
   hint: bill has these items
   change: {components: {messages: {cores: 16}}}
+- about: Stores no message
+  corrected: true
+  round: answers
+  verdict: missed
+  says: history_kept.* lacks the item
+  hint: ""
+  search: false
+  change: {components: {outbox: {consumers: [{call: fan_out.spread, workers: 640, in_order: false, attempts: 4000}]}}}
+- about: Delivers no message
+  round: answers
+  verdict: missed
+  says: but not shown
+  hint: ""
+  search: false
+  change: {components: {fan_out: {on: {spread: []}}}}

@@ -121,3 +121,23 @@
             - {call: posts.newest, keys: stars, first: 10, as: pulled}
             - {return: ok, keys: [pushed, pulled], first: 10}
       posts: {shards: 6, cores: 4}
+- about: Stores no post
+  corrected: true
+  round: answers
+  verdict: missed
+  says: lacks the item
+  hint: ""
+  search: false
+  change: {components: {web: {on: {post: []}}}}
+- about: Shows each user the same posts
+  round: answers
+  verdict: missed
+  says: is not its own
+  hint: ""
+  search: false
+  change:
+    components:
+      web:
+        on:
+          post: [{call: posts.add, key: 0}]
+          read: [{call: posts.newest, key: 0, first: 10, as: page}, {return: ok, value: page}]

@@ -66,3 +66,25 @@
   says: while pieces were left
   hint: each sale takes one piece
   change: {components: {shop: {on: {buy: [*take, *take, {call: sold.publish}]}}}}
+- about: Stores no order
+  corrected: true
+  round: answers
+  verdict: missed
+  says: orders_kept.* found nothing
+  hint: ""
+  search: false
+  change: {components: {shop: {on: {buy: [{call: stock.take, key: user, on: {conflict: [{return: conflict}]}}]}}}}
+- about: Counts no piece
+  round: answers
+  verdict: missed
+  says: but its stock is
+  hint: ""
+  search: false
+  change: {components: {shop: {on: {buy: [{call: sold.publish}]}}}}
+- about: Is sold out at once
+  round: answers
+  verdict: missed
+  says: of its stock is left
+  hint: ""
+  search: false
+  change: {components: {stock: {start: 10}}}

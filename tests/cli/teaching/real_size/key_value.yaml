@@ -68,3 +68,73 @@
   says: p99.get
   hint: calls in a row
   change: {components: {api: {on: {get: [{for_each: 10, steps: [{call: values.get, key: key + item}]}]}}}}
+- about: Stores no value
+  corrected: true
+  round: answers
+  verdict: missed
+  says: found nothing
+  hint: ""
+  search: false
+  change: {components: {api: {on: {put: []}}}}
+- about: A cache that writes delete
+  corrected: true
+  round: answers
+  verdict: missed
+  says: newer write was acknowledged
+  hint: ""
+  search: false
+  change:
+    components:
+      near: {kind: cache, replicas: 2, behind: {call: values.get}}
+      api:
+        on:
+          put: [{call: values.put}, {call: near.delete}]
+          get: [{call: near.get, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]
+- about: Reads from replicas
+  round: answers
+  verdict: missed
+  says: newer write was acknowledged
+  hint: ""
+  search: false
+  change:
+    components:
+      values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, read_from: replicas}
+      api:
+        on:
+          put: [{call: values.write}]
+          get: [{call: values.read, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]
+- about: A primary without fencing
+  corrected: true
+  round: split
+  verdict: missed
+  says: latest_value
+  hint: ""
+  search: false
+  change:
+    components:
+      values:
+        kind: sql
+        shards: 2
+        replicas: 2
+        replication: semi_sync
+        fail_over_after: 1s
+        acknowledge_timeout: 3s
+        fencing: false
+      api:
+        on:
+          put: [{call: values.write}]
+          get: [{call: values.read, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]
+- about: A primary that goes on alone
+  corrected: true
+  round: split
+  verdict: missed
+  says: and then lost
+  hint: ""
+  search: false
+  change:
+    components:
+      values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, fail_over_after: 5s, acknowledge_timeout: 1s}
+      api:
+        on:
+          put: [{call: values.write}]
+          get: [{call: values.read, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]

@@ -81,3 +81,19 @@
   says: all_shown
   hint: attempts
   change: {components: {outbox: {consumers: [{call: senders.send, workers: 2400, in_order: false, attempts: 2}]}}}
+- about: Sends no notification
+  corrected: true
+  round: answers
+  verdict: missed
+  says: but not shown
+  hint: ""
+  search: false
+  change: {components: {api: {on: {notify: []}}}}
+- about: Flushes its queue once a second
+  corrected: true
+  round: power
+  verdict: missed
+  says: but not shown
+  hint: ""
+  search: false
+  change: {components: {outbox: {flush_every: 1s}}}

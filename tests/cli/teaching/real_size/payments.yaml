@@ -183,3 +183,19 @@
   says: shop.cores would be
   hint: shop.cores needs
   change: {components: {shop: {replicas: 2, cores: 1}}}
+- about: Books no payment
+  corrected: true
+  round: answers
+  verdict: missed
+  says: balances_right.* at least
+  hint: ""
+  search: false
+  change: {components: {shop: {on: {settle: []}}}}
+- about: Charges no card
+  round: answers
+  verdict: missed
+  says: charged_once.* but not shown
+  hint: ""
+  search: false
+  change:
+    components: {shop: {on: {pay: [{call: books.post, key: value, changes: [{key: 0, add: -1}, {key: key, add: 1}]}]}}}

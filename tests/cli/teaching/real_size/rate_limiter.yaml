@@ -58,3 +58,45 @@
   says: p99.allow
   hint: calls in a row
   change: {components: {gate: {on: {allow: [{wait: 30ms}, {call: buckets.take, on: {rate_limited: [{return: rate_limited}]}}]}}}}
+- about: Lets each request pass
+  corrected: true
+  round: answers
+  verdict: missed
+  says: succeeded beyond its limit
+  hint: ""
+  search: false
+  change: {components: {gate: {on: {allow: []}}}}
+- about: Two balancers in front, whose users do not retry
+  corrected: true
+  round: parts
+  verdict: met
+  change: {entry: front, components: {front: {kind: balancer, replicas: 2, cores: 8, to: [gate.allow]}}}
+- about: Gives each user less than promised
+  corrected: true
+  round: peak
+  verdict: missed
+  says: rate.flood
+  hint: ""
+  search: false
+  change: {components: {buckets: {limit: 8, burst: 10}}}
+- about: Divides the limit among its servers
+  round: answers
+  verdict: missed
+  says: refused below its limit
+  hint: ""
+  search: false
+  change: {components: {buckets: null, gate: {holds: {buckets: {kind: limits, limit: 3}}}}}
+- about: A fixed window
+  round: answers
+  verdict: missed
+  says: succeeded beyond its limit
+  hint: ""
+  search: false
+  change: {components: {buckets: {algorithm: fixed_window}}}
+- about: Refuses with conflict
+  round: answers
+  verdict: missed
+  says: refused with conflict
+  hint: ""
+  search: false
+  change: {components: {gate: {on: {allow: [{return: conflict}]}}}}

@@ -108,3 +108,51 @@
   says: right after it was confirmed
   hint: replica or a queue may get it later
   change: {components: {links: {replicas: 3, read_from: replicas}}}
+- about: Stores no link
+  corrected: true
+  round: answers
+  verdict: missed
+  says: found nothing
+  hint: ""
+  search: false
+  change: {components: {web: {on: {create: [{call: ids.next, as: code}, {return: ok, value: code}]}}}}
+- about: Draws few codes, without a check
+  corrected: true
+  round: answers
+  verdict: missed
+  says: both got the name
+  hint: ""
+  search: false
+  change:
+    components:
+      web:
+        on:
+          create:
+            - {set: {code: {uniform: {low: 0, high: 20k}}}}
+            - {call: links.write, key: code, value: key}
+            - {return: ok, value: code}
+- about: Refuses most new links
+  round: answers
+  verdict: missed
+  says: refused with conflict
+  hint: ""
+  search: false
+  change:
+    components:
+      web:
+        on:
+          create:
+            - {branch: [{share: 90%, steps: [{return: conflict}]}, {share: 10%, steps: []}]}
+            - {call: ids.next, as: code}
+            - {call: links.write, key: code, value: key}
+            - {return: ok, value: code}
+- about: Hides lost links behind errors
+  round: parts
+  verdict: missed
+  says: failed.audit
+  hint: ""
+  search: false
+  change:
+    components:
+      links: {replication: async}
+      web: {on: {open: [{call: popular.get, as: url, not_found: [{fail: unavailable}]}, {return: ok, value: url}]}}
