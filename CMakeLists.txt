@@ -17,6 +17,7 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # napkin has no modules
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/scripts/cmake")
 include(NapkinOptions)       # napkin_options: language level, warnings, floating-point rules, sanitizers
+include(NapkinParts)         # precompiled headers, groups of sources, hot and cold code
 if(NAPKIN_BROWSER)
   include(browser/dependencies.cmake)
 else()
@@ -35,8 +36,8 @@ add_subdirectory(models)
 add_subdirectory(reports)
 add_subdirectory(import)
 # The object libraries of the program. The linker gets the objects only of those that a target names itself.
-set(napkin_parts napkin_shipped_scenarios napkin_sim napkin_planning napkin_teaching napkin_models napkin_reports
-  napkin_import)
+# It keeps the first copy of an inline function, so the hot parts come first.
+set(napkin_parts napkin_sim napkin_models napkin_import napkin_planning napkin_teaching napkin_reports)
 add_subdirectory(cli)
 
 if(NAPKIN_BROWSER)

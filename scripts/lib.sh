@@ -9,7 +9,7 @@
 #   napkin_version               prints the version of this source tree
 #   usage                        prints the comment at the top of the script, and exits
 #   step NAME COMMAND...         runs and times one of several checks; `end_of_steps` lists the failed ones
-# Warnings are errors with the compiler of the gate. With others they are errors if NAPKIN_STRICT is set.
+# With NAPKIN_STRICT=1, the compiler looks for warnings, and they are errors. A build keeps this setting.
 # Messages go to standard error, because standard output belongs to the program that the script runs.
 
 NAPKIN_ROOT=$(CDPATH='' cd -P -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd)
@@ -120,13 +120,6 @@ is_configured() {
   done
 }
 
-# Succeeds for g++ 16 on Debian 12 for amd64, without flags of the user. The gate shows that this build has no
-# warning. Other compilers, libraries and processors can warn of other things.
-is_compiler_of_gate() {
-  [ -z "${CXXFLAGS-}" ] && grep -qsx VERSION_CODENAME=bookworm /etc/os-release &&
-    [[ $("$1" --version) != *clang* && $("$1" -dumpversion) =~ ^16($|\.) && $("$1" -dumpmachine) == x86_64-* ]]
-}
-
 configure() {
   is_configured "$@" && return
   local preset=$1 cache="$NAPKIN_ROOT/build/$1/CMakeCache.txt" options=(--preset "$1") compiler
@@ -142,8 +135,6 @@ configure() {
       die "Found no suitable compiler. Install g++ 16 or clang 22, or a newer one, and name it in CXX."
     [ "$compiler" = "${CXX:-$compiler}" ] || say "CXX=$CXX is not g++ 16, clang 22 or newer, so the build uses $compiler."
     options+=("-DCMAKE_CXX_COMPILER=$compiler")
-    # With the same flags, the gate can reuse the objects.
-    if is_compiler_of_gate "$compiler"; then options+=(-DNAPKIN_WARNINGS_AS_ERRORS=ON); fi
   fi
   has ninja || options+=(-DCMAKE_TARGET_MESSAGES=OFF)
   (cd "$NAPKIN_ROOT" && cmake "${options[@]}" "$@") </dev/null >&2 && return
@@ -168,9 +159,9 @@ build() {
     cmake --build "$tree" --parallel "$(cores)" --target "$@" </dev/null >&2
   elif [ -t 2 ] && [ ! -f "$tree/.ninja_log" ]; then
     # The first build shows its progress in one line of a terminal. Other builds print a line for each step.
-    ninja -C "$tree" "$@" </dev/null >&2
+    ninja -C "$tree" -j "$(cores)" "$@" </dev/null >&2
   else
-    ninja -C "$tree" "$@" </dev/null 2>&1 | without_idle_lines >&2
+    ninja -C "$tree" -j "$(cores)" "$@" </dev/null 2>&1 | without_idle_lines >&2
   fi || die "Could not build $*."
 }
 

@@ -14,7 +14,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 EXEMPT = "scripts/lint_exempt.txt"
 # A change of one of these files can change the findings in any other.
-RULES = {EXEMPT, ".clang-tidy", "scripts/lint.py", "scripts/packages.txt", "browser/eslint.config.mjs",
+RULES = {".clang-tidy", "scripts/lint.py", "scripts/packages.txt", "browser/eslint.config.mjs",
          "browser/package-lock.json", "browser/tsconfig.json"}
 COMPILER_FLAGS = ["-std=c++23", f"-I{ROOT}", "-isystem", "/usr/include/eigen3", "-isystem", "/usr/include/lua5.4",
                   '-DNAPKIN_COMPILER=""',
@@ -70,6 +70,8 @@ def affected(files: dict[str, list[str]], commit: str) -> dict[str, list[str]]:
                *git("ls-files", "--others", "--exclude-standard").splitlines()}
     if changed & RULES:
         return files
+    if EXEMPT in changed:  # a file that has left the list counts as new
+        changed |= {row[0] for row in exempt_rows(git("show", f"{commit}:{EXEMPT}"))} & {*sum(files.values(), [])}
     users = defaultdict(list)
     for path in git("ls-files", "--cached", "--others", "--exclude-standard", "*.cpp", "*.h").splitlines():
         if (ROOT / path).is_file():

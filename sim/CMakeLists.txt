@@ -1,4 +1,4 @@
-# Appends a source to `sources` that defines the constant `name` of `header` as the text of a file.
+# Appends a source to `texts` that defines the constant `name` of `header` as the text of a file.
 function(napkin_embed_text input header name)
   get_filename_component(stem "${input}" NAME_WE)
   set(output "${CMAKE_CURRENT_BINARY_DIR}/${stem}_text.cpp")
@@ -7,34 +7,26 @@ function(napkin_embed_text input header name)
   add_custom_command(OUTPUT "${output}"
     COMMAND ${CMAKE_COMMAND} -D "input=${input}" -D "header=${header}" -D "name=${name}" -D "output=${output}" -P "${embed}"
     DEPENDS "${input}" "${embed}" VERBATIM)
-  napkin_compile_alone("${output}")
-  set(sources ${sources} "${output}" PARENT_SCOPE)
+  set(texts ${texts} "${output}" PARENT_SCOPE)
 endfunction()
 
-# An object library: what registers itself must not be dropped by the linker.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
-if(sources)
-  napkin_embed_text(scenarios/prices.csv sim/component/price_list.h napkin::kPriceTable)
-  napkin_embed_text(models/vocabulary.txt sim/schema/vocabulary.h napkin::kVocabulary)
-  napkin_embed_text(models/corrections.yaml sim/compile/hints/correction_rules.h napkin::kCorrectionRules)
-  napkin_embed_text(models/decisions.txt sim/schema/design_decisions.h napkin::kDesignDecisions)
-  napkin_embed_text(sim/script/library.lua sim/script/sandbox.h napkin::kScriptLibrary)
+napkin_embed_text(scenarios/prices.csv sim/component/price_list.h napkin::kPriceTable)
+napkin_embed_text(models/vocabulary.txt sim/schema/vocabulary.h napkin::kVocabulary)
+napkin_embed_text(models/corrections.yaml sim/compile/hints/correction_rules.h napkin::kCorrectionRules)
+napkin_embed_text(models/decisions.txt sim/schema/design_decisions.h napkin::kDesignDecisions)
+napkin_embed_text(sim/script/library.lua sim/script/sandbox.h napkin::kScriptLibrary)
+foreach(subject product library gap)
+  string(REGEX REPLACE "ys$" "ies" folder "${PROJECT_SOURCE_DIR}/models/${subject}s")
+  file(GLOB files CONFIGURE_DEPENDS "${folder}/*.yaml")
+  set(output "${CMAKE_CURRENT_BINARY_DIR}/${subject}_files.cpp")
+  set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_folder.cmake")
+  add_custom_command(OUTPUT "${output}"
+    COMMAND ${CMAKE_COMMAND} -D "folder=${folder}" -D "subject=${subject}" -D "output=${output}" -P "${embed}"
+    DEPENDS ${files} "${embed}" VERBATIM)
+  list(APPEND texts "${output}")
+endforeach()
 
-  add_library(napkin_sim OBJECT ${sources})
-  foreach(subject product library gap)
-    string(REGEX REPLACE "ys$" "ies" folder "${PROJECT_SOURCE_DIR}/models/${subject}s")
-    file(GLOB files CONFIGURE_DEPENDS "${folder}/*.yaml")
-    set(output "${CMAKE_CURRENT_BINARY_DIR}/${subject}_files.cpp")
-    set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_folder.cmake")
-    add_custom_command(OUTPUT "${output}"
-      COMMAND ${CMAKE_COMMAND} -D "folder=${folder}" -D "subject=${subject}" -D "output=${output}" -P "${embed}"
-      DEPENDS ${files} "${embed}" VERBATIM)
-    target_sources(napkin_sim PRIVATE "${output}")
-    napkin_compile_alone("${output}")
-  endforeach()
-  napkin_precompile(napkin_sim commands)
-  napkin_compile_together(napkin_sim WHOLE_FOLDERS)
-  set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)
-  target_link_libraries(napkin_sim PUBLIC napkin_options fmt::fmt $<TARGET_NAME_IF_EXISTS:Threads::Threads>
-    PRIVATE yaml-cpp::yaml-cpp Lua::Lua Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json ZLIB::ZLIB)
-endif()
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
+napkin_add_part(napkin_sim SOURCES ${sources} TEXTS ${texts} HEADERS commands
+  PUBLIC $<TARGET_NAME_IF_EXISTS:Threads::Threads>
+  PRIVATE yaml-cpp::yaml-cpp Lua::Lua Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json ZLIB::ZLIB)

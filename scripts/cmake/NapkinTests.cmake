@@ -7,23 +7,31 @@ target_link_libraries(napkin_test_support PUBLIC
   napkin_options GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest fmt::fmt)
 target_compile_definitions(napkin_test_support PRIVATE NAPKIN_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-# The test libraries' headers and templates cost three seconds in every file, so they are precompiled once.
-# A test runs once and is compiled often. So in a release build, tests that compute much themselves have -O1, and the
-# others -O0. The libraries under test have -O2.
+# A test runs once and is compiled often. So in a release build, tests that compute much themselves have the options of
+# cold sources, and the others are not optimised. The libraries under test keep their own options.
+# The headers that nearly all tests include are precompiled once for each of the two sorts.
+set(napkin_computing_options "${napkin_cold_options}")
+set(napkin_plain_options $<$<CONFIG:Release>:-O0>)
 file(CONFIGURE OUTPUT precompiled.cpp CONTENT "// Carries the precompiled headers of the tests.\n")
-set(napkin_test_headers_O0 napkin_test_precompiled_unoptimised)
-set(napkin_test_headers_O1 napkin_test_precompiled)
-foreach(level O0 O1)
-  set(carrier ${napkin_test_headers_${level}})
-  add_library(${carrier} OBJECT "${CMAKE_CURRENT_BINARY_DIR}/precompiled.cpp")
+foreach(sort computing plain)
+  set(carrier napkin_precompiled_${sort}_tests)
+  add_library(${carrier} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/precompiled.cpp")
   set_target_properties(${carrier} PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(${carrier} PRIVATE napkin_test_support)
-  target_compile_options(${carrier} PRIVATE $<$<CONFIG:Release>:-${level}>)
-  target_precompile_headers(${carrier} PRIVATE <gmock/gmock.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
+  target_compile_options(${carrier} PRIVATE "${napkin_${sort}_options}")
+  target_precompile_headers(${carrier} PRIVATE <gmock/gmock.h> <gtest/gtest.h> ${napkin_standard_headers})
 endforeach()
-function(napkin_optimise_test name level)
-  target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O${level}>)
-  target_precompile_headers(${name} REUSE_FROM ${napkin_test_headers_O${level}})
+if(NAPKIN_TOGETHER)
+  target_precompile_headers(napkin_precompiled_plain_tests PRIVATE ${napkin_text_headers} scenario_run.h)
+endif()
+
+# napkin_compile_tests(NAME SORT): the sort is `computing` or `plain`.
+function(napkin_compile_tests name sort)
+  set_target_properties(${name} PROPERTIES CXX_EXTENSIONS OFF)
+  target_link_libraries(${name} PRIVATE napkin_test_support)
+  target_compile_options(${name} PRIVATE "${napkin_${sort}_options}")
+  target_precompile_headers(${name} REUSE_FROM napkin_precompiled_${sort}_tests)
+  napkin_compile_together(${name})
 endfunction()
 
 # programs.txt tells `scripts/test --quick` the executable of each folder.
@@ -34,28 +42,16 @@ function(napkin_list_tests name folders)
   endforeach()
 endfunction()
 
-# napkin_add_tests(NAME folders [libraries...]): one executable for all *_test.cpp below these folders of tests.
+# napkin_add_tests(NAME SORT folders [libraries...]): one executable for all *_test.cpp below these folders of tests.
 # The patterns in slow_NAME have the tier `gate`, except those in unlisted_NAME, which the caller registers itself.
-function(napkin_add_tests name folders)
+function(napkin_add_tests name sort folders)
   napkin_list_tests(${name} "${folders}")
   list(TRANSFORM folders REPLACE "(.+)"
     "${CMAKE_CURRENT_SOURCE_DIR}/\\1/*_test.cpp;${CMAKE_CURRENT_SOURCE_DIR}/\\1/*_support.cpp" OUTPUT_VARIABLE patterns)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
   add_executable(${name} ${sources})
-  set_target_properties(${name} PROPERTIES CXX_EXTENSIONS OFF)
-  target_link_libraries(${name} PRIVATE napkin_test_support ${ARGN})
-  if(name MATCHES "^(algorithms|kernel|random|station|stats|coverage)_")
-    napkin_optimise_test(${name} 1)
-  else()
-    napkin_optimise_test(${name} 0)
-  endif()
-  if(name STREQUAL kernel_tests)
-    # g++ continues a coroutine without growing the stack only with this part of -O2, which the program's processes have.
-    target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-foptimize-sibling-calls>)
-  endif()
-  if(NOT name MATCHES "^(kernel|measure|random|scenario|station|stats)_")  # their files have names in common
-    napkin_compile_together(${name})
-  endif()
+  napkin_compile_tests(${name} ${sort})
+  target_link_libraries(${name} PRIVATE ${ARGN})
   # Property tests draw the same cases every time; the executable run by itself draws others.
   set(properties TIMEOUT 300 ENVIRONMENT "RC_PARAMS=seed=20261121")
   list(JOIN slow_${name} ":" slow)

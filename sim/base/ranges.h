@@ -28,19 +28,25 @@ template <class Element>
   return first;
 }
 
+/// The first element whose projection equals `value`; null if there is none.
+/// This is a loop because the concepts of `std::ranges::find` take the compiler a tenth of a second
+/// for each combination of types, and the program has hundreds of them.
+template <class Range, class Value, class Projection = std::identity>
+[[nodiscard]] auto* find_in(Range& range, const Value& value, Projection projection = {}) {
+  for (auto& element : range) {
+    if (std::invoke(projection, element) == value) {
+      return &element;
+    }
+  }
+  return decltype(&*std::begin(range)){};
+}
+
 /// Adds `value` at the end, unless the list has it.
 template <class Element, class Value>
 void add_once(std::vector<Element>& list, Value&& value) {
-  if (std::ranges::find(list, value) == list.end()) {
+  if (find_in(list, value) == nullptr) {
     list.emplace_back(std::forward<Value>(value));
   }
-}
-
-/// The first element whose projection equals `value`; null if there is none.
-template <class Range, class Value, class Projection = std::identity>
-[[nodiscard]] auto* find_in(Range& range, const Value& value, Projection projection = {}) {
-  const auto found = std::ranges::find(range, value, projection);
-  return found == std::ranges::end(range) ? nullptr : &*found;
 }
 
 }  // namespace napkin

@@ -14,7 +14,7 @@ namespace {
 
 /// Nine more runs show an end that has a chance of 30% in 96% of the cases.
 constexpr std::uint64_t kSeedsMax = 9;
-constexpr std::uint64_t kEventsMax = 4'000'000;
+constexpr std::uint64_t kTippingEventsMax = 4'000'000;
 
 bool has_state(const RunResult& run, EpisodeState state) {
   return find_in(run.episodes, state, &Episode::state) != nullptr;
@@ -77,7 +77,7 @@ void note_tipping(const ScenarioPlan& plan,
     runs.go_on = [&](std::uint32_t number, Time) { return options.go_on(number, result.duration); };
   }
   std::uint64_t events = 0;
-  for (std::uint64_t count = 1; count <= kSeedsMax && events + result.events <= kEventsMax;
+  for (std::uint64_t count = 1; count <= kSeedsMax && events + result.events <= kTippingEventsMax;
        ++count) {
     runs.seed = options.seed + count;
     Replications other(plan, runs);

@@ -1,9 +1,7 @@
 # Checks the house rules. Links none of our libraries, so it builds and runs in seconds.
 file(GLOB sources CONFIGURE_DEPENDS "*.cpp")
 add_executable(lint_tests ${sources})
-set_target_properties(lint_tests PROPERTIES CXX_EXTENSIONS OFF)
-target_link_libraries(lint_tests PRIVATE napkin_test_support)
-napkin_optimise_test(lint_tests 1)
+napkin_compile_tests(lint_tests computing)
 gtest_discover_tests(lint_tests DISCOVERY_MODE PRE_TEST PROPERTIES TIMEOUT 300)
 
 napkin_add_test_with(clang-tidy-22 Linters.FailOnAPlantedFault

@@ -9,7 +9,7 @@ namespace {
 
 // A word that the code of some folders must not contain, and what to write instead. A `*` matches
 // the rest of an identifier.
-struct BannedWord {
+struct WordBan {
   std::string_view word;
   std::vector<std::string_view> folders;
   std::string_view advice;
@@ -25,11 +25,11 @@ constexpr std::string_view kAssertAdvice =
     "release builds ignore assert; use NAPKIN_ASSERT or NAPKIN_CONTRACT";
 constexpr std::string_view kOutputAdvice = "only cli may write to standard output; return the text";
 
-const std::vector<BannedWord>& banned_words() {
+const std::vector<WordBan>& banned_words() {
   static const std::vector<std::string_view> kModelled{"sim", "planning", "teaching", "models"};
   static const std::vector<std::string_view> kTimeless{
       "sim", "planning", "teaching", "models", "reports", "import"};
-  static const std::vector<BannedWord> kWords{
+  static const std::vector<WordBan> kWords{
       {"rand(", kTimeless, kRandomAdvice},
       {"srand(", kTimeless, kRandomAdvice},
       {"random_device",
@@ -94,12 +94,12 @@ bool contains(std::string_view code, std::string_view word) {
   return find_word(code, word) != std::string_view::npos;
 }
 
-bool applies(const BannedWord& banned, const SourceFile& file) {
+bool applies(const WordBan& banned, const SourceFile& file) {
   return std::ranges::any_of(banned.folders, [&](auto folder) { return file.below(folder); });
 }
 
 void check_banned(const SourceFile& file, std::vector<Violation>& found) {
-  for (const BannedWord& banned : banned_words()) {
+  for (const WordBan& banned : banned_words()) {
     for (std::size_t i = 0; applies(banned, file) && i < file.code().size(); ++i) {
       if (contains(file.code()[i], banned.word)) {
         std::string message(banned.word);

@@ -9,29 +9,28 @@ namespace napkin::algorithms {
 namespace {
 
 using State = Payment::State;
-using Kind = Payment::Kind;
 
 struct Transition {
   State from;
-  Kind event;
+  Payment::Kind event;
   State to;
 };
 
 constexpr std::array<Transition, 13> kTransitions{{
-    {State::kStarted, Kind::kAuthorize, State::kAuthorized},
-    {State::kStarted, Kind::kFail, State::kFailed},
-    {State::kAuthorized, Kind::kCapture, State::kCaptured},
-    {State::kAuthorized, Kind::kVoid, State::kVoided},
-    {State::kAuthorized, Kind::kFail, State::kFailed},
-    {State::kCaptured, Kind::kClear, State::kCleared},
-    {State::kCaptured, Kind::kVoid, State::kVoided},
-    {State::kCaptured, Kind::kFail, State::kFailed},
-    {State::kCleared, Kind::kFund, State::kFunded},
-    {State::kCleared, Kind::kRefund, State::kPartlyRefunded},
-    {State::kFunded, Kind::kRefund, State::kPartlyRefunded},
-    {State::kPartlyRefunded, Kind::kRefund, State::kPartlyRefunded},
+    {State::kStarted, Payment::Kind::kAuthorize, State::kAuthorized},
+    {State::kStarted, Payment::Kind::kFail, State::kFailed},
+    {State::kAuthorized, Payment::Kind::kCapture, State::kCaptured},
+    {State::kAuthorized, Payment::Kind::kVoid, State::kVoided},
+    {State::kAuthorized, Payment::Kind::kFail, State::kFailed},
+    {State::kCaptured, Payment::Kind::kClear, State::kCleared},
+    {State::kCaptured, Payment::Kind::kVoid, State::kVoided},
+    {State::kCaptured, Payment::Kind::kFail, State::kFailed},
+    {State::kCleared, Payment::Kind::kFund, State::kFunded},
+    {State::kCleared, Payment::Kind::kRefund, State::kPartlyRefunded},
+    {State::kFunded, Payment::Kind::kRefund, State::kPartlyRefunded},
+    {State::kPartlyRefunded, Payment::Kind::kRefund, State::kPartlyRefunded},
     // A payment refunded in part before it was funded is funded with the rest.
-    {State::kPartlyRefunded, Kind::kFund, State::kPartlyRefunded},
+    {State::kPartlyRefunded, Payment::Kind::kFund, State::kPartlyRefunded},
 }};
 
 }  // namespace
@@ -42,7 +41,7 @@ Payment::Payment(Amount amount) : amount_(amount) {
   }
 }
 
-std::optional<State> Payment::next(State state, Kind event) {
+std::optional<State> Payment::next(State state, Payment::Kind event) {
   for (const Transition& transition : kTransitions) {
     if (transition.from == state && transition.event == event) {
       return transition.to;
@@ -57,7 +56,7 @@ Payment::Result Payment::apply(const Event& event) {
       return Result::kRepeated;
     }
   }
-  if (event.kind == Kind::kFund && is_funded()) {
+  if (event.kind == Payment::Kind::kFund && is_funded()) {
     return Result::kNeverValid;
   }
   const auto to = next(state_, event.kind);
@@ -68,7 +67,7 @@ Payment::Result Payment::apply(const Event& event) {
     return Result::kNeverValid;
   }
   account_for(event);
-  const bool is_all_refunded = event.kind == Kind::kRefund && refunded_ == captured_;
+  const bool is_all_refunded = event.kind == Payment::Kind::kRefund && refunded_ == captured_;
   state_ = is_all_refunded ? State::kRefunded : *to;
   history_.push_back({event, state_});
   return Result::kApplied;
@@ -79,11 +78,11 @@ bool Payment::is_amount_valid(const Event& event) const {
     return event.amount > 0 && event.amount <= limit;
   };
   switch (event.kind) {
-    case Kind::kAuthorize:
+    case Payment::Kind::kAuthorize:
       return is_within(amount_);
-    case Kind::kCapture:
+    case Payment::Kind::kCapture:
       return is_within(authorized_);
-    case Kind::kRefund:
+    case Payment::Kind::kRefund:
       return is_within(captured_ - refunded_);
     default:
       return true;
@@ -92,13 +91,13 @@ bool Payment::is_amount_valid(const Event& event) const {
 
 void Payment::account_for(const Event& event) {
   switch (event.kind) {
-    case Kind::kAuthorize:
+    case Payment::Kind::kAuthorize:
       authorized_ = event.amount;
       break;
-    case Kind::kCapture:
+    case Payment::Kind::kCapture:
       captured_ = event.amount;
       break;
-    case Kind::kRefund:
+    case Payment::Kind::kRefund:
       refunded_ += event.amount;
       break;
     default:
@@ -108,12 +107,12 @@ void Payment::account_for(const Event& event) {
 
 bool Payment::is_funded() const {
   return std::any_of(history_.begin(), history_.end(), [](const Change& change) {
-    return change.event.kind == Kind::kFund;
+    return change.event.kind == Payment::Kind::kFund;
   });
 }
 
 /// Whether a state that can be reached from this one allows `event`.
-bool Payment::may_become_valid(Kind event) const {
+bool Payment::may_become_valid(Payment::Kind event) const {
   std::vector<State> reached{state_};
   for (std::size_t i = 0; i < reached.size(); ++i) {
     for (const Transition& transition : kTransitions) {

@@ -13,28 +13,28 @@
 namespace napkin::algorithms {
 namespace {
 
-using Made = std::unique_ptr<Placement>;
+using MadePlacement = std::unique_ptr<Placement>;
 
 template <class Method>
-Made make(const PlacementOptions&) {
+MadePlacement make(const PlacementOptions&) {
   return std::make_unique<Method>();
 }
 
-Made make_maglev(const PlacementOptions& options) {
+MadePlacement make_maglev(const PlacementOptions& options) {
   return std::make_unique<MaglevPlacement>(
       MaglevPlacement::Options{.table_size = options.table_size, .seed = options.seed});
 }
 
-Made make_rendezvous(const PlacementOptions& options) {
+MadePlacement make_rendezvous(const PlacementOptions& options) {
   return std::make_unique<RendezvousPlacement>(options.seed);
 }
 
-Made make_ring(const PlacementOptions& options) {
+MadePlacement make_ring(const PlacementOptions& options) {
   return std::make_unique<HashRing>(
       HashRing::Options{.virtual_nodes = options.virtual_nodes, .seed = options.seed});
 }
 
-Made make_slot_ring(const PlacementOptions& options) {
+MadePlacement make_slot_ring(const PlacementOptions& options) {
   return std::make_unique<SlotRing>(options.slots);
 }
 

@@ -19,7 +19,7 @@ constexpr std::uint32_t kQuestionBytes = 100;
 
 /// How long a member waits at least for the answer of a broker, and before it asks again after a
 /// failure.
-constexpr Duration kPatience = 2s;
+constexpr Duration kMemberPatience = 2s;
 constexpr Duration kRetry = 50ms;
 
 }  // namespace
@@ -87,7 +87,7 @@ Task<void> MessageQueue::Member::take_part() {
     }
     co_await commit_all();
     if (!is_in_use()) {
-      co_await ask_control(GroupQuestion::Type::kLeave, kPatience);
+      co_await ask_control(GroupQuestion::Type::kLeave, kMemberPatience);
     }
   }
 }
@@ -155,7 +155,8 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
   const Time sent = host().kernel().now();
   const std::uint32_t broker = client_.broker_for(partition);
   Request question{.operation = operation, .bytes = kQuestionBytes, .content = std::move(content)};
-  PeerTimeout& timeout = timeouts_.try_emplace({partition, operation}, kPatience).first->second;
+  PeerTimeout& timeout =
+      timeouts_.try_emplace({partition, operation}, kMemberPatience).first->second;
   const Reply reply = co_await timeout.call(host(), *queue_.ports_[broker], std::move(question));
   client_.on_news(*queue_.endpoints()[broker], reply, host().kernel().now() - sent);
   co_return reply;

@@ -11,9 +11,9 @@
 namespace napkin {
 namespace {
 
-constexpr std::uint64_t kEver = ~std::uint64_t{0} >> 1U;
+constexpr std::uint64_t kLastTime = ~std::uint64_t{0} >> 1U;
 
-struct Cancelled {
+struct CancelledOrders {
   std::set<std::uint64_t> orders;
 
   [[nodiscard]] bool is_dead(const Entry& entry) const { return orders.count(entry.order) != 0; }
@@ -36,7 +36,7 @@ class LadderSize : public testing::Test {
   void pop_and_compare() {
     Entry first{};
     do {
-      ASSERT_TRUE(ladder_.pop(kEver, first));
+      ASSERT_TRUE(ladder_.pop(kLastTime, first));
     } while (filter_.is_dead(first));
     ASSERT_EQ(std::pair(first.time, first.order), *expected_.begin());
     expected_.erase(expected_.begin());
@@ -65,8 +65,8 @@ class LadderSize : public testing::Test {
     }
   }
 
-  Cancelled filter_;
-  Ladder<Cancelled> ladder_{filter_};
+  CancelledOrders filter_;
+  Ladder<CancelledOrders> ladder_{filter_};
   std::set<std::pair<std::uint64_t, std::uint64_t>> expected_;
   std::uint64_t now_ = 0;
   std::uint64_t order_ = 0;
@@ -82,7 +82,7 @@ TEST_F(LadderSize, KeepsOrderWhileItGrowsAndShrinks) {
   }
   shrink_to(0);
   Entry first{};
-  while (ladder_.pop(kEver, first)) {
+  while (ladder_.pop(kLastTime, first)) {
     EXPECT_TRUE(filter_.is_dead(first));
   }
   EXPECT_EQ(ladder_.size(), 0U);

@@ -118,7 +118,7 @@ INSTANTIATE_TEST_SUITE_P(AllDelays,
                          });
 
 /// A ladder and a heap that receive the same operations.
-class Pair {
+class LadderAndHeap {
  public:
   void push_in(std::uint64_t delay) {
     const Entry entry{now_ + delay, order_++, 0};
@@ -189,7 +189,7 @@ std::uint64_t any_span() {
 }
 
 RC_GTEST_PROP(Ladder, AgreesWithTheHeapWhateverIsDone, ()) {
-  Pair pair;
+  LadderAndHeap pair;
   const int steps = *rc::gen::inRange(1, 60);
   for (int step = 0; step < steps; ++step) {
     const int burst = *rc::gen::element(1, 1, 3, 30, 100);
@@ -216,7 +216,7 @@ RC_GTEST_PROP(Ladder, AgreesWithTheHeapWhateverIsDone, ()) {
 }
 
 TEST(Ladder, KeepsOrderWhenABurstFallsIntoASortedBottom) {
-  Pair pair;
+  LadderAndHeap pair;
   pair.push_in(1'000'000);
   pair.push_in(1'060'000);
   ASSERT_TRUE(pair.pop_until(1'000'000, 1));
@@ -237,7 +237,7 @@ class LadderBursts : public ::testing::TestWithParam<Bursts> {};
 // many entries are inserted between them that all move back to the rungs.
 TEST_P(LadderBursts, KeepOrderInABottomThatWasFilledUp) {
   RandomStream random(11, "ladder", "bursts");
-  Pair pair;
+  LadderAndHeap pair;
   for (int step = 0; step < 200'000; ++step) {
     const bool burst_is_over = pair.size() <= GetParam().pending;
     while (pair.size() < GetParam().pending) {
@@ -260,7 +260,7 @@ INSTANTIATE_TEST_SUITE_P(Buckets,
                                            Bursts{.pending = 200'000, .within_ns = 50'000}));
 
 TEST(Ladder, ReachesTheEndOfTheClock) {
-  Pair pair;
+  LadderAndHeap pair;
   pair.push_in(kEver);
   pair.push_in(kEver - 1);
   pair.push_in(0);

@@ -10,7 +10,7 @@
 namespace napkin {
 namespace {
 
-constexpr std::uint64_t kEver = ~std::uint64_t{0} >> 1U;
+constexpr std::uint64_t kEndOfTime = ~std::uint64_t{0} >> 1U;
 constexpr std::uint64_t kPopsAhead = 12;
 
 /// Records the pop at which each entry was first announced.
@@ -45,7 +45,7 @@ TEST_P(LadderWarm, TellsOfNearlyEveryEntryADozenPopsBeforeItsTurn) {
   std::uint64_t in_time = 0;
   Entry first{};
   for (; told.pops < kPops; ++told.pops) {
-    ASSERT_TRUE(ladder.pop(kEver, first));
+    ASSERT_TRUE(ladder.pop(kEndOfTime, first));
     in_time += told.in_time(first) ? 1U : 0U;
     ladder.push({first.time + random.below(2'000'000'000), order++, 64});
   }

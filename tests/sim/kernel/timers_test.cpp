@@ -139,7 +139,7 @@ class Book {
   int next_ = 0;
 };
 
-Duration any_span() {
+Duration any_delay() {
   const int bits = *rc::gen::inRange(0, 36);
   return Duration{*rc::gen::inRange<std::int64_t>(0, (std::int64_t{1} << bits) + 1)};
 }
@@ -150,7 +150,7 @@ RC_GTEST_PROP(TimersByTheBook, FireInOrderWhateverIsDone, ()) {
   for (int step = 0; step < steps; ++step) {
     // Bursts beyond the size of the heap, so that buckets are drained and filed again.
     const int burst = *rc::gen::element(1, 1, 3, 30, 300);
-    const Duration width = any_span();
+    const Duration width = any_delay();
     switch (*rc::gen::inRange(0, 5)) {
       case 0:
       case 1:

@@ -14,12 +14,12 @@ namespace {
 
 using ::testing::HasSubstr;
 
-struct Reading {
+struct ClaimReading {
   Claim claim;
   std::string messages;
 };
 
-Reading read(const std::string& keys) {
+ClaimReading read_claim_keys(const std::string& keys) {
   Diagnostics diagnostics;
   const Node node =
       load_text(std::make_shared<Source>(Source{"a.yaml", "{" + keys + "}"}), diagnostics);
@@ -31,13 +31,14 @@ Reading read(const std::string& keys) {
 }
 
 Claim claim(const std::string& further) {
-  Reading reading = read("says: a server holds 1k/s, measure: rate(web), " + further);
+  ClaimReading reading =
+      read_claim_keys("says: a server holds 1k/s, measure: rate(web), " + further);
   EXPECT_EQ(reading.messages, "");
   return std::move(reading.claim);
 }
 
 /// A value that is known exactly.
-Estimate fact(double value) {
+Estimate exactly(double value) {
   return {.value = value, .lowest = value, .highest = value};
 }
 
@@ -46,12 +47,12 @@ ClaimVerdict verdict(const Claim& claim, const Estimate& measured) {
 }
 
 TEST(Claim, IsAStatementWithANumberInTheUnitOfItsMeasure) {
-  const Claim read = claim("from: \"A: databases\", value: 1k/s, within: 50%");
-  EXPECT_EQ(read.says, "a server holds 1k/s");
-  EXPECT_EQ(read.from, "A: databases");
-  EXPECT_EQ(to_text(read.measure), "rate(web)");
-  EXPECT_EQ(read.value.value, 1000);
-  EXPECT_EQ(read.within, 0.5);
+  const Claim read_claim_keys = claim("from: \"A: databases\", value: 1k/s, within: 50%");
+  EXPECT_EQ(read_claim_keys.says, "a server holds 1k/s");
+  EXPECT_EQ(read_claim_keys.from, "A: databases");
+  EXPECT_EQ(to_text(read_claim_keys.measure), "rate(web)");
+  EXPECT_EQ(read_claim_keys.value.value, 1000);
+  EXPECT_EQ(read_claim_keys.within, 0.5);
 }
 
 struct Mistake {
@@ -62,7 +63,7 @@ struct Mistake {
 class ClaimMistake : public ::testing::TestWithParam<Mistake> {};
 
 TEST_P(ClaimMistake, IsToldWithItsPlaceAndTheWayOut) {
-  const std::string messages = read(GetParam().keys).messages;
+  const std::string messages = read_claim_keys(GetParam().keys).messages;
   EXPECT_THAT(messages, HasSubstr("a.yaml:1:"));
   EXPECT_THAT(messages, HasSubstr(GetParam().expected));
 }
@@ -88,58 +89,58 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(Claim, IsConfirmedWithinItsToleranceAndRefutedBeyond) {
   const Claim about = claim("value: 1k/s, within: 10%");
-  EXPECT_EQ(verdict(about, fact(900.0)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(about, fact(1100.0)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(about, fact(899.0)), ClaimVerdict::kRefuted);
-  EXPECT_EQ(verdict(about, fact(1101.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(about, exactly(900.0)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(about, exactly(1100.0)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(about, exactly(899.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(about, exactly(1101.0)), ClaimVerdict::kRefuted);
 }
 
 TEST(Claim, IsQualifiedInTheWiderBandThatItNames) {
   const Claim about = claim("value: 1k/s, within: 10%, qualified_within: 50%");
-  EXPECT_EQ(verdict(about, fact(1100.0)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(about, fact(1500.0)), ClaimVerdict::kQualified);
-  EXPECT_EQ(verdict(about, fact(1501.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(about, exactly(1100.0)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(about, exactly(1500.0)), ClaimVerdict::kQualified);
+  EXPECT_EQ(verdict(about, exactly(1501.0)), ClaimVerdict::kRefuted);
 }
 
 TEST(Claim, MayHoldOnOneSideOfItsNumber) {
   const Claim least = claim("is: at_least, value: 1k/s, within: 10%");
-  EXPECT_EQ(verdict(least, fact(1e9)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(least, fact(899.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(least, exactly(1e9)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(least, exactly(899.0)), ClaimVerdict::kRefuted);
   const Claim most = claim("is: at_most, value: 1k/s, within: 0%");
-  EXPECT_EQ(verdict(most, fact(0.0)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(most, fact(1001.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(most, exactly(0.0)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(most, exactly(1001.0)), ClaimVerdict::kRefuted);
 }
 
 TEST(Claim, HasNoSlackBeyondALimit) {
-  EXPECT_EQ(verdict(claim("is: at_least, value: 1k/s"), fact(999.0)), ClaimVerdict::kRefuted);
-  EXPECT_EQ(verdict(claim("is: at_most, value: 1k/s"), fact(1001.0)), ClaimVerdict::kRefuted);
-  EXPECT_EQ(verdict(claim("is: at_most, value: 1k/s, within: 5%"), fact(1001.0)),
+  EXPECT_EQ(verdict(claim("is: at_least, value: 1k/s"), exactly(999.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(claim("is: at_most, value: 1k/s"), exactly(1001.0)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(verdict(claim("is: at_most, value: 1k/s, within: 5%"), exactly(1001.0)),
             ClaimVerdict::kQualified);
 }
 
 TEST(Claim, IsAtBestQualifiedBeyondATenth) {
   Claim wide = claim("value: 100k/s, within: 30%");
-  EXPECT_EQ(verdict(wide, fact(109e3)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(wide, fact(116e3)), ClaimVerdict::kQualified);
+  EXPECT_EQ(verdict(wide, exactly(109e3)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(wide, exactly(116e3)), ClaimVerdict::kQualified);
   EXPECT_EQ(verdict(wide, {116e3, 105e3, 125e3}), ClaimVerdict::kQualified);
   wide.is_test = true;
-  EXPECT_EQ(verdict(wide, fact(116e3)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(wide, exactly(116e3)), ClaimVerdict::kConfirmed);
 }
 
 TEST(Claim, JudgesAShareNearTheWholeByItsRest) {
-  const Claim nines = read("says: x, measure: availability(get), value: 99.9%").claim;
-  EXPECT_EQ(verdict(nines, fact(0.99905)), ClaimVerdict::kConfirmed);
-  EXPECT_EQ(verdict(nines, fact(0.998)), ClaimVerdict::kRefuted);
-  EXPECT_EQ(judge(nines, fact(0.99)).reason, "1% short of 100%, not 0.1%");
-  const Claim all = read("says: x, measure: availability(get), value: 100%").claim;
-  EXPECT_EQ(verdict(all, fact(0.912)), ClaimVerdict::kRefuted);
+  const Claim nines = read_claim_keys("says: x, measure: availability(get), value: 99.9%").claim;
+  EXPECT_EQ(verdict(nines, exactly(0.99905)), ClaimVerdict::kConfirmed);
+  EXPECT_EQ(verdict(nines, exactly(0.998)), ClaimVerdict::kRefuted);
+  EXPECT_EQ(judge(nines, exactly(0.99)).reason, "1% short of 100%, not 0.1%");
+  const Claim all = read_claim_keys("says: x, measure: availability(get), value: 100%").claim;
+  EXPECT_EQ(verdict(all, exactly(0.912)), ClaimVerdict::kRefuted);
   EXPECT_EQ(verdict(all, {1, 0.999, 1}), ClaimVerdict::kConfirmed);
-  const Claim busy = read("says: x, measure: utilisation(web), value: 95%").claim;
-  EXPECT_EQ(verdict(busy, fact(0.92)), ClaimVerdict::kConfirmed);
+  const Claim busy = read_claim_keys("says: x, measure: utilisation(web), value: 95%").claim;
+  EXPECT_EQ(verdict(busy, exactly(0.92)), ClaimVerdict::kConfirmed);
 }
 
 TEST(Claim, MayReferToALineOfTheEstimate) {
-  const Reading reading = read("says: x, estimate: post kept, value: 50000TB");
+  const ClaimReading reading = read_claim_keys("says: x, estimate: post kept, value: 50000TB");
   EXPECT_EQ(reading.messages, "");
   EXPECT_EQ(reading.claim.estimated, 55e15);
   EXPECT_EQ(reading.claim.value.value, 50e15);
@@ -161,7 +162,7 @@ TEST(Claim, IsInconclusiveWithoutSamples) {
 
 TEST(Claim, SaysHowFarOffItIs) {
   const auto reason = [](const std::string& keys, double value) {
-    return judge(claim(keys), fact(value)).reason;
+    return judge(claim(keys), exactly(value)).reason;
   };
   EXPECT_EQ(reason("value: 1k/s", 1000), "");
   EXPECT_EQ(reason("value: 1k/s", 1500), "50% above the claimed value");

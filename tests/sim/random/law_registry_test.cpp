@@ -18,7 +18,7 @@ namespace {
 using testing::HasSubstr;
 
 /// The LawError that making the law throws: its message, with the parameter in front.
-std::string error_of(std::string_view name, const LawArguments& arguments) {
+std::string registry_error_of(std::string_view name, const LawArguments& arguments) {
   try {
     (void)make_law(name, arguments);
   } catch (const LawError& error) {
@@ -95,20 +95,21 @@ TEST(LawRegistry, HoldsEveryLawThatHasAFile) {
 
 TEST(LawRegistry, RefusesAnUnknownLaw) {
   EXPECT_EQ(find_law_kind("exponentail"), nullptr);
-  EXPECT_THAT(error_of("exponentail", {}), HasSubstr("unknown distribution \"exponentail\""));
+  EXPECT_THAT(registry_error_of("exponentail", {}),
+              HasSubstr("unknown distribution \"exponentail\""));
 }
 
 TEST(LawRegistry, NamesAnUnknownKeyAndWhatTheLawTakes) {
-  EXPECT_EQ(error_of("exponential", {.numbers = {{"rate", 4}}}),
+  EXPECT_EQ(registry_error_of("exponential", {.numbers = {{"rate", 4}}}),
             "[rate] exponential has no \"rate\"; it takes {mean}");
 }
 
 TEST(LawRegistry, SaysWhatIsMissing) {
-  EXPECT_EQ(error_of("exponential", {}), "[] exponential takes {mean}; given: {}");
+  EXPECT_EQ(registry_error_of("exponential", {}), "[] exponential takes {mean}; given: {}");
 }
 
 TEST(LawRegistry, NamesParameterValueAndRange) {
-  EXPECT_EQ(error_of("exponential", {.numbers = {{"mean", -4}}}),
+  EXPECT_EQ(registry_error_of("exponential", {.numbers = {{"mean", -4}}}),
             "[mean] exponential: mean is -4; allowed: a finite number above 0");
 }
 

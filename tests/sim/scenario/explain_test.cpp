@@ -14,12 +14,12 @@ namespace {
 
 using ::testing::HasSubstr;
 
-struct Retry {
+struct ExplainedRetry {
   std::int64_t attempts = 0;
 };
 
-void declare(Declaration<Retry>& keys) {
-  keys.count("attempts", &Retry::attempts).otherwise("3");
+void declare(Declaration<ExplainedRetry>& keys) {
+  keys.count("attempts", &ExplainedRetry::attempts).otherwise("3");
 }
 
 struct Item {
@@ -35,7 +35,7 @@ void declare(Declaration<Item>& keys) {
 struct Scene {
   std::int64_t replicas = 0;
   std::string about;
-  Retry retry;
+  ExplainedRetry retry;
   std::vector<Item> items;
   std::vector<std::string> expect;
   double rate = 0;

@@ -16,16 +16,16 @@ namespace {
 
 using ::testing::HasSubstr;
 
-struct Loaded {
+struct LoadedTree {
   ScenarioTree tree;
   std::string messages;
 
   [[nodiscard]] std::string at(std::string_view key) const { return yaml_text(tree.root.at(key)); }
 };
 
-Loaded load(std::string text, const std::vector<Setting>& settings = {}) {
+LoadedTree load(std::string text, const std::vector<Setting>& settings = {}) {
   Diagnostics diagnostics;
-  Loaded loaded;
+  LoadedTree loaded;
   loaded.tree = load_scenario(
       std::make_shared<Source>(Source{"a.yaml", std::move(text)}), settings, diagnostics);
   loaded.messages = render(diagnostics);
@@ -33,7 +33,7 @@ Loaded load(std::string text, const std::vector<Setting>& settings = {}) {
 }
 
 TEST(Parameters, StandForValuesTextsAndWholeMaps) {
-  const Loaded loaded = load(
+  const LoadedTree loaded = load(
       "params: {peak: 5, cost: {p50: 2ms, p99: 20ms}}\n"
       "rate: '{peak}'\nlaw: '{cost}'\nabout: 'at {peak} times {{x}}'\nsum: '{peak * 100/s}'\nlist: "
       "['{peak}', b]\n");
@@ -46,13 +46,13 @@ TEST(Parameters, StandForValuesTextsAndWholeMaps) {
 }
 
 TEST(Parameters, KeepThePlaceWhereTheyAreUsed) {
-  const Loaded loaded = load("params: {peak: 5}\nrate: '{peak}'\n");
+  const LoadedTree loaded = load("params: {peak: 5}\nrate: '{peak}'\n");
   EXPECT_EQ(loaded.tree.root.at("rate").mark().line, 2U);
   EXPECT_EQ(loaded.tree.root.at("rate").length(), 8U);
 }
 
 TEST(Parameters, MayUseEachOther) {
-  const Loaded loaded = load("params: {b: '{a * 2}', a: 10/s}\nx: '{b}'\n");
+  const LoadedTree loaded = load("params: {b: '{a * 2}', a: 10/s}\nx: '{b}'\n");
   EXPECT_EQ(loaded.messages, "");
   EXPECT_EQ(loaded.at("x"), "20/s");
   EXPECT_EQ(loaded.at("params"), "{b: 20/s, a: 10/s}");
@@ -79,12 +79,12 @@ TEST(Parameters, CannotBlowUpAScenario) {
   EXPECT_THAT(load(longer).messages, HasSubstr("too long"));
 }
 
-struct Case {
+struct TreeCase {
   std::string text;
   std::string expected;
 };
 
-class ParameterMistake : public ::testing::TestWithParam<Case> {};
+class ParameterMistake : public ::testing::TestWithParam<TreeCase> {};
 
 TEST_P(ParameterMistake, IsExplained) {
   EXPECT_THAT(load(GetParam().text).messages, HasSubstr(GetParam().expected));
@@ -93,21 +93,22 @@ TEST_P(ParameterMistake, IsExplained) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     ParameterMistake,
-    ::testing::Values(Case{"{params: {peak: 5}, x: '{peek}'}", "did you mean \"peak\"?"},
-                      Case{"{x: '{peek}'}", "declare it under params:"},
-                      Case{"{params: 5}", "write params: {peak: 5}"},
-                      Case{"{params: {1a: 5}}", "cannot be the name"},
-                      Case{"{params: {a: fast}, x: '{a * 2}'}", "used as a quantity"},
-                      Case{"{params: {a: 5}, x: 'n{a'}", "a { is not closed"},
-                      Case{"{params: {a: [1]}, x: 'n{a}'}", "a.yaml:1:23: error: unknown name"},
-                      Case{"[1]", "a scenario is a map of keys"},
-                      Case{"{workload: [1]}", "found a list instead of a map"},
-                      Case{"{workload: {send: {per_user_per_day: 2}}}", "add daily_users: 100M"},
-                      Case{"{workload: {send: {peak: 2}}}", "the rate is missing"},
-                      Case{"{workload: {send: {average: 5}}}", "write 5/s"}));
+    ::testing::Values(TreeCase{"{params: {peak: 5}, x: '{peek}'}", "did you mean \"peak\"?"},
+                      TreeCase{"{x: '{peek}'}", "declare it under params:"},
+                      TreeCase{"{params: 5}", "write params: {peak: 5}"},
+                      TreeCase{"{params: {1a: 5}}", "cannot be the name"},
+                      TreeCase{"{params: {a: fast}, x: '{a * 2}'}", "used as a quantity"},
+                      TreeCase{"{params: {a: 5}, x: 'n{a'}", "a { is not closed"},
+                      TreeCase{"{params: {a: [1]}, x: 'n{a}'}", "a.yaml:1:23: error: unknown name"},
+                      TreeCase{"[1]", "a scenario is a map of keys"},
+                      TreeCase{"{workload: [1]}", "found a list instead of a map"},
+                      TreeCase{"{workload: {send: {per_user_per_day: 2}}}",
+                               "add daily_users: 100M"},
+                      TreeCase{"{workload: {send: {peak: 2}}}", "the rate is missing"},
+                      TreeCase{"{workload: {send: {average: 5}}}", "write 5/s"}));
 
 TEST(Workload, GivesRatesFromTheNapkin) {
-  const Loaded loaded = load(
+  const LoadedTree loaded = load(
       "params: {peak: 5}\n"
       "workload: {daily_users: 100M, send_message: {per_user_per_day: 20, peak: '{peak}', bytes: "
       "30B}}\n"
@@ -135,7 +136,7 @@ void declare(Declaration<Client>& keys) {
 }
 
 TEST(Workload, ItsNamesStandWhereAQuantityIsDue) {
-  Loaded loaded = load(
+  LoadedTree loaded = load(
       "{workload: {send: {average: 10/s, peak: 3}}, client: {rate: send.peak}, wrong: {rate: "
       "send.bytes}, typo: {rate: sent.peak}}");
   Diagnostics diagnostics;
@@ -149,7 +150,7 @@ TEST(Workload, ItsNamesStandWhereAQuantityIsDue) {
 }
 
 TEST(Setting, ReachesAnyLeaf) {
-  const Loaded loaded =
+  const LoadedTree loaded =
       load("{run: {seed: 1}, timeline: [{at: 1s}, {at: 2s}], components: {api: {replicas: 2}}}",
            {{"run.seed", "7"},
             {"timeline[1].at", "3s"},
@@ -168,8 +169,9 @@ TEST(Setting, ReachesAnyLeaf) {
 }
 
 TEST(Setting, MergesMapsButReplacesListItems) {
-  const Loaded loaded = load("{run: {seed: 1}, timeline: [{at: 1s, kill: api}]}",
-                             {{"run", "{duration: 5s}"}, {"timeline[0]", "{at: 2s, pause: db}"}});
+  const LoadedTree loaded =
+      load("{run: {seed: 1}, timeline: [{at: 1s, kill: api}]}",
+           {{"run", "{duration: 5s}"}, {"timeline[0]", "{at: 2s, pause: db}"}});
   EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 1, duration: 5s}, timeline: [{at: 2s, pause: db}]}");
 }
@@ -205,15 +207,15 @@ TEST(Setting, IsSplitAtTheFirstEqualsSign) {
 }
 
 TEST(Merge, LaysMapsOverEachOther) {
-  const Loaded base = load("{a: 1, b: {x: 1, y: 2}, c: [1, 2], d: 4}");
-  const Loaded above = load("{b: {y: 3, z: 4}, c: [9], d: null, e: 5}");
+  const LoadedTree base = load("{a: 1, b: {x: 1, y: 2}, c: [1, 2], d: 4}");
+  const LoadedTree above = load("{b: {y: 3, z: 4}, c: [9], d: null, e: 5}");
   EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{a: 1, b: {x: 1, y: 3, z: 4}, c: [9], e: 5}");
 }
 
 TEST(Merge, ReplacesWhatSaysSomethingElse) {
-  const Loaded base = load("{cost: {p50: 1ms, p99: 2ms}, api: {kind: service, cores: 8}}");
-  const Loaded above = load("{cost: {constant: 1ms}, api: {kind: sql}}");
+  const LoadedTree base = load("{cost: {p50: 1ms, p99: 2ms}, api: {kind: service, cores: 8}}");
+  const LoadedTree above = load("{cost: {constant: 1ms}, api: {kind: sql}}");
   EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{cost: {constant: 1ms}, api: {kind: sql}}");
 }
@@ -226,9 +228,9 @@ class ScenarioFiles : public ::testing::Test {
     std::ofstream(root_ / name) << text;
   }
 
-  Loaded load_named(const std::string& name) {
+  LoadedTree load_named(const std::string& name) {
     Diagnostics diagnostics;
-    Loaded loaded;
+    LoadedTree loaded;
     loaded.tree = load_scenario(root_ / name, {}, diagnostics);
     loaded.messages = render(diagnostics);
     return loaded;
@@ -242,7 +244,7 @@ TEST_F(ScenarioFiles, ExtendEachOther) {
   write("scenarios/base.yaml", "{napkin: 1, params: {peak: 5}, a: 1, b: {x: '{peak}'}}");
   write("scenarios/chat/middle.yaml", "{napkin: 1, extends: ../base.yaml, b: {y: 2}}");
   write("scenarios/chat/top.yaml", "{extends: middle.yaml, params: {peak: 7}, b: {y: 3}}");
-  const Loaded loaded = load_named("scenarios/chat/top.yaml");
+  const LoadedTree loaded = load_named("scenarios/chat/top.yaml");
   EXPECT_EQ(loaded.messages, "");
   EXPECT_EQ(yaml_text(loaded.tree.root), "{napkin: 1, params: {peak: 7}, a: 1, b: {x: 7, y: 3}}");
   EXPECT_EQ(loaded.tree.root.at("a").mark().origin(), Origin::kBase);
@@ -292,7 +294,7 @@ TEST_F(ScenarioFiles, ImportPartsWithParameters) {
   write("scenarios/chat/top.yaml",
         "{params: {large: 8}, groups: {a: {from: ../part.yaml},"
         " b: {from: ../part.yaml, with: {size: '{large}'}, components: {api: {cores: 2}}}}}");
-  const Loaded loaded = load_named("scenarios/chat/top.yaml");
+  const LoadedTree loaded = load_named("scenarios/chat/top.yaml");
   EXPECT_EQ(loaded.messages, "");
   EXPECT_EQ(loaded.at("groups"),
             "{a: {components: {api: {size: 5, speed: 10, cores: 1}}},"

@@ -47,12 +47,12 @@ TEST(Expression, CarriesUnits) {
   EXPECT_EQ(value("1400 * 1.1"), value("1540"));
 }
 
-struct Case {
+struct ExpressionCase {
   std::string_view text;
   std::string_view expected;
 };
 
-class ExpressionMistake : public ::testing::TestWithParam<Case> {};
+class ExpressionMistake : public ::testing::TestWithParam<ExpressionCase> {};
 
 TEST_P(ExpressionMistake, IsExplained) {
   EXPECT_THAT(value(GetParam().text), HasSubstr("error: " + std::string(GetParam().expected)));
@@ -61,20 +61,20 @@ TEST_P(ExpressionMistake, IsExplained) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     ExpressionMistake,
-    ::testing::Values(Case{"", "the expression is incomplete"},
-                      Case{"1 +", "the expression is incomplete"},
-                      Case{"1 2", "unexpected \"2\""},
-                      Case{"(1", "missing )"},
-                      Case{"1)", "unexpected \")\""},
-                      Case{"peek", "unknown name \"peek\""},
-                      Case{"1 / 0", "division by zero"},
-                      Case{"1ms + 1", "cannot add quantities of different kinds"},
-                      Case{"1ms + 1B", "cannot add quantities of different kinds"},
-                      Case{"1ms * 1ms", "the unit of the result is not supported"},
-                      Case{"200y * 200", "the result is out of range"},
-                      Case{"5furlong", "unknown unit"},
-                      Case{"peak/s", "unknown name \"s\""},
-                      Case{"*", "\"*\" is not a number"}));
+    ::testing::Values(ExpressionCase{"", "the expression is incomplete"},
+                      ExpressionCase{"1 +", "the expression is incomplete"},
+                      ExpressionCase{"1 2", "unexpected \"2\""},
+                      ExpressionCase{"(1", "missing )"},
+                      ExpressionCase{"1)", "unexpected \")\""},
+                      ExpressionCase{"peek", "unknown name \"peek\""},
+                      ExpressionCase{"1 / 0", "division by zero"},
+                      ExpressionCase{"1ms + 1", "cannot add quantities of different kinds"},
+                      ExpressionCase{"1ms + 1B", "cannot add quantities of different kinds"},
+                      ExpressionCase{"1ms * 1ms", "the unit of the result is not supported"},
+                      ExpressionCase{"200y * 200", "the result is out of range"},
+                      ExpressionCase{"5furlong", "unknown unit"},
+                      ExpressionCase{"peak/s", "unknown name \"s\""},
+                      ExpressionCase{"*", "\"*\" is not a number"}));
 
 TEST(Expression, BoundsItsDepth) {
   EXPECT_THAT(value(std::string(10'000, '(') + "1"), HasSubstr("more than 32 levels"));

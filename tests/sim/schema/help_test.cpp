@@ -33,19 +33,19 @@ void declare(Declaration<Step>& keys) {
   keys.list_of("parallel", &Step::parallel, values::object<Step>());
 }
 
-struct Retry {
+struct DescribedRetry {
   std::int64_t attempts = 0;
 };
 
-void declare(Declaration<Retry>& keys) {
-  keys.count("attempts", &Retry::attempts).at_least(1).otherwise("3");
+void declare(Declaration<DescribedRetry>& keys) {
+  keys.count("attempts", &DescribedRetry::attempts).at_least(1).otherwise("3");
 }
 
 struct Service {
   std::int64_t replicas = 0;
   Mode mode = Mode::kFast;
   Law cost;
-  Retry retry;
+  DescribedRetry retry;
   std::vector<Step> steps;
   std::vector<std::pair<std::string, Step>> on;
   std::optional<double> share;

@@ -15,26 +15,26 @@ namespace {
 
 using ::testing::HasSubstr;
 
-struct Reading {
+struct LawReading {
   std::optional<Law> law;
   std::string messages;
 };
 
-Reading read(std::string text,
-             QuantityKind unit = QuantityKind::kDuration,
-             std::string folder = "") {
+LawReading read(std::string text,
+                QuantityKind unit = QuantityKind::kDuration,
+                std::string folder = "") {
   Diagnostics diagnostics;
   const Node node = load_text(
       std::make_shared<Source>(Source{"a.yaml", std::move(text), Origin::kFile, std::move(folder)}),
       diagnostics);
-  Reading reading;
+  LawReading reading;
   reading.law = read_law(node, unit, diagnostics);
   reading.messages = render(diagnostics);
   return reading;
 }
 
 Law law(std::string text, QuantityKind unit = QuantityKind::kDuration) {
-  const Reading reading = read(std::move(text), unit);
+  const LawReading reading = read(std::move(text), unit);
   EXPECT_EQ(reading.messages, "");
   return reading.law.value_or(Law());
 }
@@ -96,7 +96,7 @@ class LawFile : public ::testing::Test {
 };
 
 TEST_F(LawFile, GivesItsValues) {
-  const Reading reading =
+  const LawReading reading =
       read("{empirical: {file: latencies.txt}}", QuantityKind::kDuration, folder_.string());
   EXPECT_EQ(reading.messages, "");
   ASSERT_TRUE(reading.law);
@@ -123,15 +123,15 @@ TEST_F(LawFile, StaysInsideTheScenarios) {
   EXPECT_THAT(told("none.txt"), HasSubstr("there is no file"));
 }
 
-struct Case {
+struct LawCase {
   std::string text;
   std::string expected;
 };
 
-class LawMistake : public ::testing::TestWithParam<Case> {};
+class LawMistake : public ::testing::TestWithParam<LawCase> {};
 
 TEST_P(LawMistake, IsExplained) {
-  const Reading reading = read(GetParam().text);
+  const LawReading reading = read(GetParam().text);
   EXPECT_FALSE(reading.law);
   EXPECT_THAT(reading.messages, HasSubstr(GetParam().expected));
 }
@@ -139,20 +139,20 @@ TEST_P(LawMistake, IsExplained) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     LawMistake,
-    ::testing::Values(Case{"5", "write 5s or 5ms"},
-                      Case{"exponential", "write {exponential: …}"},
-                      Case{"{exponentail: 4ms}", "did you mean \"exponential\"?"},
-                      Case{"{exponential: 4}", "a.yaml:1:15: error: \"4\" has no unit"},
-                      Case{"{exponential: {avg: 4ms}}", "has no parameter \"avg\""},
-                      Case{"{exponential: 0ms}", "mean"},
-                      Case{"{exponential: [1ms]}", "found a list instead of a single value"},
-                      Case{"{p50: 2ms, p99: 1ms}", "a.yaml:1:"},
-                      Case{"{p50: 2ms, cw: 1}", "has no parameter \"cw\""},
-                      Case{"{mean: 5ms, p99: 20ms, exponential: 1ms}",
-                           "has no parameter \"exponential\""},
-                      Case{"{empirical: {file: x.txt}}", "files cannot be used here"},
-                      Case{"[]", "found a list instead of a single value"},
-                      Case{"{}", "found a map instead of a single value"}));
+    ::testing::Values(LawCase{"5", "write 5s or 5ms"},
+                      LawCase{"exponential", "write {exponential: …}"},
+                      LawCase{"{exponentail: 4ms}", "did you mean \"exponential\"?"},
+                      LawCase{"{exponential: 4}", "a.yaml:1:15: error: \"4\" has no unit"},
+                      LawCase{"{exponential: {avg: 4ms}}", "has no parameter \"avg\""},
+                      LawCase{"{exponential: 0ms}", "mean"},
+                      LawCase{"{exponential: [1ms]}", "found a list instead of a single value"},
+                      LawCase{"{p50: 2ms, p99: 1ms}", "a.yaml:1:"},
+                      LawCase{"{p50: 2ms, cw: 1}", "has no parameter \"cw\""},
+                      LawCase{"{mean: 5ms, p99: 20ms, exponential: 1ms}",
+                              "has no parameter \"exponential\""},
+                      LawCase{"{empirical: {file: x.txt}}", "files cannot be used here"},
+                      LawCase{"[]", "found a list instead of a single value"},
+                      LawCase{"{}", "found a map instead of a single value"}));
 
 struct Timed {
   Law cost;

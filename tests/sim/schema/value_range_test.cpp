@@ -13,14 +13,14 @@
 namespace napkin {
 namespace {
 
-struct Loaded {
+struct LoadedRanges {
   ScenarioTree tree;
   std::string messages;
 };
 
-Loaded load(std::string text, const std::vector<Setting>& settings = {}) {
+LoadedRanges load_ranges(std::string text, const std::vector<Setting>& settings = {}) {
   Diagnostics diagnostics;
-  Loaded loaded;
+  LoadedRanges loaded;
   loaded.tree = load_scenario(
       std::make_shared<Source>(Source{"a.yaml", std::move(text)}), settings, diagnostics);
   loaded.messages = render(diagnostics);
@@ -28,7 +28,7 @@ Loaded load(std::string text, const std::vector<Setting>& settings = {}) {
 }
 
 TEST(ValueRange, HasItsMiddleInTheScenario) {
-  const Loaded loaded = load(
+  const LoadedRanges loaded = load_ranges(
       "params: {cost: 2ms to 5ms}\n"
       "components: {web: {replicas: 2 to 5, on: {page: [{work: '{cost}'}, {work: 1ms to "
       "2ms}]}}}\n");
@@ -42,21 +42,21 @@ TEST(ValueRange, HasItsMiddleInTheScenario) {
 }
 
 TEST(ValueRange, IsReplacedByASettingOfItsPath) {
-  const Loaded loaded = load("components: {web: {on: {page: [{work: 1ms to 2ms}]}}}\n",
-                             {{"components.web.on.page[0].work", "1ms"}});
+  const LoadedRanges loaded = load_ranges("components: {web: {on: {page: [{work: 1ms to 2ms}]}}}\n",
+                                          {{"components.web.on.page[0].work", "1ms"}});
   EXPECT_EQ(yaml_text(loaded.tree.root.at("components")), "{web: {on: {page: [{work: 1ms}]}}}");
   EXPECT_TRUE(loaded.tree.ranges.empty());
 }
 
 TEST(ValueRange, NeedsEndsThatFitTogether) {
-  EXPECT_THAT(load("params: {cost: 5ms to 2ms}\n").messages,
+  EXPECT_THAT(load_ranges("params: {cost: 5ms to 2ms}\n").messages,
               testing::HasSubstr("a.yaml:1:16: error: expected a range from a lower to a higher"));
-  EXPECT_THAT(load("params: {cost: 2 to 5ms}\n").messages,
+  EXPECT_THAT(load_ranges("params: {cost: 2 to 5ms}\n").messages,
               testing::HasSubstr("for example, write"));
 }
 
 TEST(ValueRange, IsNoOrdinaryText) {
-  const Loaded loaded = load("about: 2 to 5\nparams: {name: from A to B}\n");
+  const LoadedRanges loaded = load_ranges("about: 2 to 5\nparams: {name: from A to B}\n");
   EXPECT_EQ(loaded.messages, "");
   EXPECT_TRUE(loaded.tree.ranges.empty());
 }

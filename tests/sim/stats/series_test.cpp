@@ -13,10 +13,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Windows::Options kFourSeconds{.start = 0s, .width = 1s, .limit = 4};
+constexpr Windows::Options kFourWindows{.start = 0s, .width = 1s, .limit = 4};
 
 TEST(CounterSeries, CountsByWindow) {
-  CounterSeries series(kFourSeconds);
+  CounterSeries series(kFourWindows);
   series.add(0s);
   series.add(999ms, 2);
   series.add(2s, 5);
@@ -27,7 +27,7 @@ TEST(CounterSeries, CountsByWindow) {
 }
 
 TEST(CounterSeries, MergesNeighboursWhenWindowsRunOut) {
-  CounterSeries series(kFourSeconds);
+  CounterSeries series(kFourWindows);
   for (int second = 0; second < 4; ++second) {
     series.add(std::chrono::seconds(second), second + 1);
   }
@@ -40,7 +40,7 @@ TEST(CounterSeries, MergesNeighboursWhenWindowsRunOut) {
 }
 
 TEST(CounterSeries, StaysBoundedForTheLongestTimes) {
-  CounterSeries series(kFourSeconds);
+  CounterSeries series(kFourWindows);
   series.add(0s);
   series.add(std::chrono::nanoseconds::max());
   EXPECT_LE(series.size(), 4u);
@@ -48,7 +48,7 @@ TEST(CounterSeries, StaysBoundedForTheLongestTimes) {
 }
 
 TEST(CounterSeries, TotalsTheWindowsThatBeginInARange) {
-  CounterSeries series(kFourSeconds);
+  CounterSeries series(kFourWindows);
   series.add(0s, 1);
   series.add(1s, 10);
   series.add(2s, 100);
@@ -67,7 +67,7 @@ TEST(CounterSeriesDeathTest, RefusesTimesBeforeItsStart) {
 TEST(CounterSeries, RefusesSenselessWindowsAndForeignSeries) {
   EXPECT_THROW(CounterSeries({.start = 0s, .width = 0s, .limit = 4}), std::invalid_argument);
   EXPECT_THROW(CounterSeries({.start = 0s, .width = 1s, .limit = 3}), std::invalid_argument);
-  CounterSeries series(kFourSeconds);
+  CounterSeries series(kFourWindows);
   EXPECT_THROW(series.merge(CounterSeries({.start = 1s, .width = 1s, .limit = 4})),
                std::invalid_argument);
   EXPECT_THROW(series.merge(CounterSeries({.start = 0s, .width = 3s, .limit = 4})),
@@ -77,9 +77,9 @@ TEST(CounterSeries, RefusesSenselessWindowsAndForeignSeries) {
 RC_GTEST_PROP(CounterSeries,
               MergesToWhatOneSeriesWouldHaveCounted,
               (std::vector<std::pair<int, bool>> events)) {
-  CounterSeries left(kFourSeconds);
-  CounterSeries right(kFourSeconds);
-  CounterSeries whole(kFourSeconds);
+  CounterSeries left(kFourWindows);
+  CounterSeries right(kFourWindows);
+  CounterSeries whole(kFourWindows);
   for (const auto& [time, goes_left] : events) {
     const auto now = std::chrono::milliseconds(std::abs(static_cast<long>(time)) * 100);
     (goes_left ? left : right).add(now);
@@ -93,7 +93,7 @@ RC_GTEST_PROP(CounterSeries,
 }
 
 TEST(GaugeSeries, AveragesALevelOverItsWindows) {
-  GaugeSeries series(kFourSeconds);
+  GaugeSeries series(kFourWindows);
   series.set(500ms, 4);
   series.set(2s, 1);
   series.finish(2500ms);
@@ -106,7 +106,7 @@ TEST(GaugeSeries, AveragesALevelOverItsWindows) {
 }
 
 TEST(GaugeSeries, KeepsItsIntegralWhenWindowsMerge) {
-  GaugeSeries series(kFourSeconds, 2);
+  GaugeSeries series(kFourWindows, 2);
   series.set(3s, 6);
   series.finish(8s);
   EXPECT_EQ(series.windows().width(), 4s);
@@ -116,7 +116,7 @@ TEST(GaugeSeries, KeepsItsIntegralWhenWindowsMerge) {
 }
 
 TEST(HistogramSeries, KeepsADistributionPerWindow) {
-  HistogramSeries series(kFourSeconds);
+  HistogramSeries series(kFourWindows);
   series.record(0s, 10);
   series.record(1s, 20);
   series.record(1s, 30);
@@ -126,9 +126,9 @@ TEST(HistogramSeries, KeepsADistributionPerWindow) {
 }
 
 TEST(HistogramSeries, MergesNeighboursAndOtherSeries) {
-  HistogramSeries left(kFourSeconds);
-  HistogramSeries right(kFourSeconds);
-  HistogramSeries whole(kFourSeconds);
+  HistogramSeries left(kFourWindows);
+  HistogramSeries right(kFourWindows);
+  HistogramSeries whole(kFourWindows);
   for (int second = 0; second < 10; ++second) {
     (second % 3 == 0 ? left : right).record(std::chrono::seconds(second), second * 1000);
     whole.record(std::chrono::seconds(second), second * 1000);

@@ -9,10 +9,8 @@
 namespace napkin::algorithms {
 namespace {
 
-using Group = FollowerGraph::Group;
-
 TEST(FollowerGraph, AgreesInBothDirections) {
-  const Group groups[] = {{2, 100}, {8, 30}, {50, 4}, {40, 0}};
+  const FollowerGraph::Group groups[] = {{2, 100}, {8, 30}, {50, 4}, {40, 0}};
   const FollowerGraph graph(groups, 7);
   std::set<std::pair<std::uint64_t, std::uint64_t>> edges;  // author, reader
   std::size_t count = 0;
@@ -37,7 +35,7 @@ TEST(FollowerGraph, AgreesInBothDirections) {
 }
 
 TEST(FollowerGraph, RefusesMoreFollowersThanUsers) {
-  const Group groups[] = {{3, 4}};
+  const FollowerGraph::Group groups[] = {{3, 4}};
   EXPECT_THROW(FollowerGraph(groups, 1), std::invalid_argument);
   EXPECT_THROW(FollowerGraph({}, 1), std::invalid_argument);
 }

@@ -26,12 +26,12 @@ TEST(Snowflake, TakesAPublishedTweetApart) {
   EXPECT_EQ(parts.sequence, 0U);
 }
 
-std::uint64_t number_after(const std::string& text, const std::string& mark) {
+std::uint64_t integer_after(const std::string& text, const std::string& mark) {
   return std::stoull(text.substr(text.find(mark) + mark.size()));
 }
 
 std::chrono::milliseconds milliseconds_after(const std::string& text, const std::string& mark) {
-  return std::chrono::milliseconds(static_cast<std::int64_t>(number_after(text, mark)));
+  return std::chrono::milliseconds(static_cast<std::int64_t>(integer_after(text, mark)));
 }
 
 TEST(Snowflake, TakesTheReferenceIdApart) {
@@ -43,9 +43,9 @@ TEST(Snowflake, TakesTheReferenceIdApart) {
   const auto parts = Snowflake::parts(std::stoull(rows[0].at(1)), layout);
   EXPECT_EQ(parts.time, milliseconds_after(expected, "unix_ms="));
   EXPECT_EQ(parts.time - layout.epoch, milliseconds_after(expected, "offset_ms="));
-  EXPECT_EQ(parts.datacenter, number_after(expected, "dc="));
-  EXPECT_EQ(parts.machine, number_after(expected, "worker="));
-  EXPECT_EQ(parts.sequence, number_after(expected, "seq="));
+  EXPECT_EQ(parts.datacenter, integer_after(expected, "dc="));
+  EXPECT_EQ(parts.machine, integer_after(expected, "worker="));
+  EXPECT_EQ(parts.sequence, integer_after(expected, "seq="));
 }
 
 TEST(Snowflake, PutsEachFieldInItsPlace) {

@@ -14,7 +14,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using Table = IdempotencyTable<int>;
-using Outcome = Table::Outcome;
 
 Table table_of_30s() {
   return Table({.lease = 30s, .retention = 1h});
@@ -23,26 +22,26 @@ Table table_of_30s() {
 TEST(IdempotencyTable, RunsOnceAndThenReplaysTheReply) {
   auto table = table_of_30s();
   const auto first = table.begin("key", 1, 0s);
-  EXPECT_EQ(first.outcome, Outcome::kRun);
-  EXPECT_EQ(table.begin("key", 1, 1s).outcome, Outcome::kInProgress);
+  EXPECT_EQ(first.outcome, Table::Outcome::kRun);
+  EXPECT_EQ(table.begin("key", 1, 1s).outcome, Table::Outcome::kInProgress);
   EXPECT_TRUE(table.complete("key", first.token, 200, 2s));
   const auto again = table.begin("key", 1, 3s);
-  EXPECT_EQ(again.outcome, Outcome::kReplay);
+  EXPECT_EQ(again.outcome, Table::Outcome::kReplay);
   EXPECT_EQ(again.reply, 200);
 }
 
 TEST(IdempotencyTable, RefusesAKeyUsedForAnotherRequest) {
   auto table = table_of_30s();
   table.begin("key", 1, 0s);
-  EXPECT_EQ(table.begin("key", 2, 0s).outcome, Outcome::kMismatch);
+  EXPECT_EQ(table.begin("key", 2, 0s).outcome, Table::Outcome::kMismatch);
 }
 
 TEST(IdempotencyTable, ADeadServersRequestIsTakenOverWhenItsLeaseEnds) {
   auto table = table_of_30s();
   const auto dead = table.begin("key", 1, 0s);
-  EXPECT_EQ(table.begin("key", 1, 30s - 1ns).outcome, Outcome::kInProgress);
+  EXPECT_EQ(table.begin("key", 1, 30s - 1ns).outcome, Table::Outcome::kInProgress);
   const auto second = table.begin("key", 1, 30s);
-  EXPECT_EQ(second.outcome, Outcome::kRun);
+  EXPECT_EQ(second.outcome, Table::Outcome::kRun);
   EXPECT_FALSE(table.complete("key", dead.token, 500, 31s));
   EXPECT_FALSE(table.abandon("key", dead.token));
   EXPECT_TRUE(table.complete("key", second.token, 200, 31s));
@@ -54,22 +53,22 @@ TEST(IdempotencyTable, AnAbandonedKeyIsFree) {
   auto table = table_of_30s();
   const auto first = table.begin("key", 1, 0s);
   EXPECT_TRUE(table.abandon("key", first.token));
-  EXPECT_EQ(table.begin("key", 2, 1s).outcome, Outcome::kRun);
+  EXPECT_EQ(table.begin("key", 2, 1s).outcome, Table::Outcome::kRun);
 }
 
 TEST(IdempotencyTable, ForgetsARepyAfterItsRetention) {
   auto table = table_of_30s();
   table.complete("key", table.begin("key", 1, 0s).token, 200, 10s);
-  EXPECT_EQ(table.begin("key", 1, 10s + 1h - 1ns).outcome, Outcome::kReplay);
-  EXPECT_EQ(table.begin("key", 1, 10s + 1h).outcome, Outcome::kRun);
+  EXPECT_EQ(table.begin("key", 1, 10s + 1h - 1ns).outcome, Table::Outcome::kReplay);
+  EXPECT_EQ(table.begin("key", 1, 10s + 1h).outcome, Table::Outcome::kRun);
   EXPECT_EQ(table.size(), 1U);
 }
 
 TEST(IdempotencyTable, ForgetsAKeyThatNobodyCompleted) {
   auto table = table_of_30s();
   const auto dead = table.begin("key", 1, 0s);
-  EXPECT_EQ(table.begin("key", 2, 30s + 1h - 1ns).outcome, Outcome::kMismatch);
-  EXPECT_EQ(table.begin("other", 2, 30s + 1h).outcome, Outcome::kRun);
+  EXPECT_EQ(table.begin("key", 2, 30s + 1h - 1ns).outcome, Table::Outcome::kMismatch);
+  EXPECT_EQ(table.begin("other", 2, 30s + 1h).outcome, Table::Outcome::kRun);
   EXPECT_EQ(table.size(), 1U);
   EXPECT_FALSE(table.complete("key", dead.token, 500, 30s + 1h));
 }
@@ -78,9 +77,9 @@ TEST(IdempotencyTable, ATakenOverKeyIsKeptFromItsNewLeaseOn) {
   auto table = table_of_30s();
   table.begin("key", 1, 0s);
   const auto second = table.begin("key", 1, 1h);
-  EXPECT_EQ(table.begin("key", 1, 1h + 30s).outcome, Outcome::kRun);
+  EXPECT_EQ(table.begin("key", 1, 1h + 30s).outcome, Table::Outcome::kRun);
   EXPECT_FALSE(table.complete("key", second.token, 200, 1h + 31s));
-  EXPECT_EQ(table.begin("key", 2, 2h + 60s - 1ns).outcome, Outcome::kMismatch);
+  EXPECT_EQ(table.begin("key", 2, 2h + 60s - 1ns).outcome, Table::Outcome::kMismatch);
 }
 
 TEST(IdempotencyTable, AtMostOneReplyIsRecordedPerKeyHoweverServersDie) {
@@ -99,10 +98,10 @@ TEST(IdempotencyTable, AtMostOneReplyIsRecordedPerKeyHoweverServersDie) {
     const std::string key = std::to_string(random() % 2000);
     if (random() % 3 > 0) {
       const auto begun = table.begin(key, 7, now);
-      if (begun.outcome == Outcome::kRun) {
+      if (begun.outcome == Table::Outcome::kRun) {
         ASSERT_EQ(recorded.count(key), 0U);
         running.push_back({key, begun.token});
-      } else if (begun.outcome == Outcome::kReplay) {
+      } else if (begun.outcome == Table::Outcome::kReplay) {
         ASSERT_EQ(begun.reply, recorded.at(key));
       }
     } else if (!running.empty()) {

@@ -13,9 +13,6 @@
 namespace napkin::algorithms {
 namespace {
 
-using Entry = Ledger::Entry;
-using Result = Ledger::Result;
-
 constexpr std::uint32_t kEuro = 978;
 constexpr std::uint32_t kYen = 392;
 constexpr std::uint64_t kBank = 1;
@@ -37,7 +34,8 @@ class LedgerTest : public ::testing::Test {
 };
 
 TEST_F(LedgerTest, MovesMoneyBetweenAccounts) {
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1999}, {kSeller, 1899}, {kFees, 100}}), Result::kPosted);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1999}, {kSeller, 1899}, {kFees, 100}}),
+            Ledger::Result::kPosted);
   EXPECT_EQ(ledger_.balance(kBuyer), 3001);
   EXPECT_EQ(ledger_.balance(kSeller), 1899);
   EXPECT_EQ(ledger_.balance(kFees), 100);
@@ -45,9 +43,9 @@ TEST_F(LedgerTest, MovesMoneyBetweenAccounts) {
 }
 
 TEST_F(LedgerTest, RefusesEntriesThatDoNotAddUpToZero) {
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1999}, {kSeller, 1998}}), Result::kUnbalanced);
-  EXPECT_EQ(ledger_.post(2, {}), Result::kUnbalanced);
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, 0}, {kSeller, 0}}), Result::kUnbalanced);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1999}, {kSeller, 1998}}), Ledger::Result::kUnbalanced);
+  EXPECT_EQ(ledger_.post(2, {}), Ledger::Result::kUnbalanced);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, 0}, {kSeller, 0}}), Ledger::Result::kUnbalanced);
   EXPECT_EQ(ledger_.balance(kBuyer), 5000);
   EXPECT_EQ(ledger_.find(2), nullptr);
 }
@@ -55,36 +53,37 @@ TEST_F(LedgerTest, RefusesEntriesThatDoNotAddUpToZero) {
 TEST_F(LedgerTest, EachCurrencyBalancesByItself) {
   ledger_.open({.account = 10, .currency = kYen});
   ledger_.open({.account = 11, .currency = kYen});
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -100}, {10, 100}}), Result::kUnbalanced);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -100}, {10, 100}}), Ledger::Result::kUnbalanced);
   EXPECT_EQ(ledger_.post(2, {{kBuyer, -100}, {kFees, 100}, {10, -160}, {11, 160}}),
-            Result::kPosted);
+            Ledger::Result::kPosted);
   EXPECT_TRUE(ledger_.audit());
 }
 
 TEST_F(LedgerTest, ARepeatedPostingChangesNothing) {
-  const std::vector<Entry> entries{{kBuyer, -10}, {kSeller, 10}};
-  EXPECT_EQ(ledger_.post(2, entries), Result::kPosted);
-  EXPECT_EQ(ledger_.post(2, entries), Result::kAlreadyPosted);
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -11}, {kSeller, 11}}), Result::kIdConflict);
+  const std::vector<Ledger::Entry> entries{{kBuyer, -10}, {kSeller, 10}};
+  EXPECT_EQ(ledger_.post(2, entries), Ledger::Result::kPosted);
+  EXPECT_EQ(ledger_.post(2, entries), Ledger::Result::kAlreadyPosted);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -11}, {kSeller, 11}}), Ledger::Result::kIdConflict);
   EXPECT_EQ(ledger_.balance(kSeller), 10);
   EXPECT_EQ(ledger_.journal().size(), 2U);
 }
 
 TEST_F(LedgerTest, NobodySpendsWhatTheyDoNotHave) {
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -5001}, {kSeller, 5001}}), Result::kInsufficientFunds);
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -5000}, {kSeller, 5000}}), Result::kPosted);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -5001}, {kSeller, 5001}}),
+            Ledger::Result::kInsufficientFunds);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -5000}, {kSeller, 5000}}), Ledger::Result::kPosted);
 }
 
 TEST_F(LedgerTest, AnUnknownAccountOrADoubleOpeningIsRefused) {
-  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1}, {99, 1}}), Result::kUnknownAccount);
+  EXPECT_EQ(ledger_.post(2, {{kBuyer, -1}, {99, 1}}), Ledger::Result::kUnknownAccount);
   EXPECT_FALSE(ledger_.open({.account = kBuyer, .currency = kYen}));
   EXPECT_EQ(ledger_.balance(99), std::nullopt);
 }
 
 TEST_F(LedgerTest, AReversalUndoesATransaction) {
   ledger_.post(2, {{kBuyer, -1999}, {kSeller, 1899}, {kFees, 100}});
-  EXPECT_EQ(ledger_.reverse(3, 2), Result::kPosted);
-  EXPECT_EQ(ledger_.reverse(3, 2), Result::kAlreadyPosted);
+  EXPECT_EQ(ledger_.reverse(3, 2), Ledger::Result::kPosted);
+  EXPECT_EQ(ledger_.reverse(3, 2), Ledger::Result::kAlreadyPosted);
   EXPECT_EQ(ledger_.balance(kBuyer), 5000);
   EXPECT_EQ(ledger_.journal().size(), 3U);
 }
@@ -92,8 +91,9 @@ TEST_F(LedgerTest, AReversalUndoesATransaction) {
 TEST_F(LedgerTest, RefusesAmountsThatOverflow) {
   constexpr auto kMax = std::numeric_limits<std::int64_t>::max();
   EXPECT_EQ(ledger_.post(2, {{kSeller, kMax}, {kFees, kMax}, {kBank, -kMax}, {kBank, -kMax}}),
-            Result::kOverflow);
-  EXPECT_EQ(ledger_.post(3, {{kBank, -kMax}, {kSeller, kMax}}), Result::kOverflow);  // of the bank
+            Ledger::Result::kOverflow);
+  EXPECT_EQ(ledger_.post(3, {{kBank, -kMax}, {kSeller, kMax}}),
+            Ledger::Result::kOverflow);  // of the bank
   EXPECT_TRUE(ledger_.audit());
 }
 
@@ -113,19 +113,20 @@ TEST(Ledger, SumsToZeroAndAgreesWithItsJournalOverRandomPostings) {
     const auto amount = static_cast<std::int64_t>(random() % 1000);
     const auto fee = static_cast<std::int64_t>(random() % 3);
     const bool is_known = ledger.find(id) != nullptr;
-    const Result result = ledger.post(id, {{from, -amount - fee}, {to, amount}, {1, fee}});
+    const Ledger::Result result = ledger.post(id, {{from, -amount - fee}, {to, amount}, {1, fee}});
     auto after = model;
     after[from] -= amount + fee;
     after[to] += amount;
     after[1] += fee;
     if (is_known) {
-      ASSERT_TRUE(result == Result::kAlreadyPosted || result == Result::kIdConflict);
+      ASSERT_TRUE(result == Ledger::Result::kAlreadyPosted ||
+                  result == Ledger::Result::kIdConflict);
     } else if (amount == 0 || fee == 0) {
-      ASSERT_EQ(result, Result::kUnbalanced);
+      ASSERT_EQ(result, Ledger::Result::kUnbalanced);
     } else if (from != 0 && after[from] < 0 && after[from] < model[from]) {
-      ASSERT_EQ(result, Result::kInsufficientFunds);
+      ASSERT_EQ(result, Ledger::Result::kInsufficientFunds);
     } else {
-      ASSERT_EQ(result, Result::kPosted) << i;
+      ASSERT_EQ(result, Ledger::Result::kPosted) << i;
       model = after;
       ++posted;
     }

@@ -17,48 +17,48 @@ using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 using Mode = LockTable::Mode;
 
-constexpr std::uint64_t kX = 100;
-constexpr std::uint64_t kY = 200;
+constexpr std::uint64_t kRowX = 100;
+constexpr std::uint64_t kRowY = 200;
 
 TEST(LockTable, SharesALockAmongReadersOnly) {
   LockTable locks;
-  EXPECT_TRUE(locks.acquire(1, kX, Mode::kShared));
-  EXPECT_TRUE(locks.acquire(2, kX, Mode::kShared));
-  EXPECT_FALSE(locks.acquire(3, kX, Mode::kExclusive));
-  EXPECT_THAT(locks.holders(kX), ElementsAre(1, 2));
+  EXPECT_TRUE(locks.acquire(1, kRowX, Mode::kShared));
+  EXPECT_TRUE(locks.acquire(2, kRowX, Mode::kShared));
+  EXPECT_FALSE(locks.acquire(3, kRowX, Mode::kExclusive));
+  EXPECT_THAT(locks.holders(kRowX), ElementsAre(1, 2));
   EXPECT_THAT(locks.release_all(1), IsEmpty());
   EXPECT_THAT(locks.release_all(2), ElementsAre(3));
 }
 
 TEST(LockTable, LetsNoReaderOvertakeAWriter) {
   LockTable locks;
-  locks.acquire(1, kX, Mode::kShared);
-  EXPECT_FALSE(locks.acquire(2, kX, Mode::kExclusive));
-  EXPECT_FALSE(locks.acquire(3, kX, Mode::kShared));
-  EXPECT_FALSE(locks.acquire(4, kX, Mode::kShared));
+  locks.acquire(1, kRowX, Mode::kShared);
+  EXPECT_FALSE(locks.acquire(2, kRowX, Mode::kExclusive));
+  EXPECT_FALSE(locks.acquire(3, kRowX, Mode::kShared));
+  EXPECT_FALSE(locks.acquire(4, kRowX, Mode::kShared));
   EXPECT_THAT(locks.release_all(1), ElementsAre(2));
   EXPECT_THAT(locks.release_all(2), ElementsAre(3, 4));
 }
 
 TEST(LockTable, LetsAReaderThatWantsToWriteGoFirst) {
   LockTable locks;
-  locks.acquire(1, kX, Mode::kShared);
-  locks.acquire(2, kX, Mode::kShared);
-  EXPECT_FALSE(locks.acquire(3, kX, Mode::kExclusive));
-  EXPECT_FALSE(locks.acquire(1, kX, Mode::kExclusive));
+  locks.acquire(1, kRowX, Mode::kShared);
+  locks.acquire(2, kRowX, Mode::kShared);
+  EXPECT_FALSE(locks.acquire(3, kRowX, Mode::kExclusive));
+  EXPECT_FALSE(locks.acquire(1, kRowX, Mode::kExclusive));
   EXPECT_THAT(locks.release_all(2), ElementsAre(1));
-  EXPECT_TRUE(locks.acquire(1, kX, Mode::kShared)) << "it holds more than that";
+  EXPECT_TRUE(locks.acquire(1, kRowX, Mode::kShared)) << "it holds more than that";
   EXPECT_THAT(locks.release_all(1), ElementsAre(3));
 }
 
 TEST(LockTable, FindsADeadlockAndSparesTheOneThatDidMost) {
   LockTable locks;
-  locks.acquire(1, kX, Mode::kExclusive);
-  locks.acquire(2, kY, Mode::kExclusive);
+  locks.acquire(1, kRowX, Mode::kExclusive);
+  locks.acquire(2, kRowY, Mode::kExclusive);
   locks.acquire(2, 300, Mode::kExclusive);
-  EXPECT_FALSE(locks.acquire(1, kY, Mode::kExclusive));
+  EXPECT_FALSE(locks.acquire(1, kRowY, Mode::kExclusive));
   EXPECT_EQ(locks.deadlock_victim(1), std::nullopt);
-  EXPECT_FALSE(locks.acquire(2, kX, Mode::kExclusive));
+  EXPECT_FALSE(locks.acquire(2, kRowX, Mode::kExclusive));
   EXPECT_EQ(locks.deadlock_victim(2), 1U);
   EXPECT_THAT(locks.release_all(1), ElementsAre(2));
   EXPECT_EQ(locks.deadlock_victim(2), std::nullopt);
@@ -67,18 +67,18 @@ TEST(LockTable, FindsADeadlockAndSparesTheOneThatDidMost) {
 // Both read, and both want to write what they read: the usual deadlock.
 TEST(LockTable, FindsTwoReadersThatWantToWriteAndRollsBackTheNewer) {
   LockTable locks;
-  locks.acquire(1, kX, Mode::kShared);
-  locks.acquire(2, kX, Mode::kShared);
-  EXPECT_FALSE(locks.acquire(1, kX, Mode::kExclusive));
-  EXPECT_FALSE(locks.acquire(2, kX, Mode::kExclusive));
+  locks.acquire(1, kRowX, Mode::kShared);
+  locks.acquire(2, kRowX, Mode::kShared);
+  EXPECT_FALSE(locks.acquire(1, kRowX, Mode::kExclusive));
+  EXPECT_FALSE(locks.acquire(2, kRowX, Mode::kExclusive));
   EXPECT_EQ(locks.deadlock_victim(2), 2U);
   EXPECT_THAT(locks.release_all(2), ElementsAre(1));
 }
 
 TEST(LockTable, ForgetsKeysWithoutLocks) {
   LockTable locks;
-  locks.acquire(1, kX, Mode::kShared);
-  locks.acquire(2, kX, Mode::kExclusive);
+  locks.acquire(1, kRowX, Mode::kShared);
+  locks.acquire(2, kRowX, Mode::kExclusive);
   locks.release_all(2);
   locks.release_all(1);
   locks.release_all(1);

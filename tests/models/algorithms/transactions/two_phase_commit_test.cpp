@@ -22,7 +22,6 @@ namespace {
 using ::testing::IsEmpty;
 using ::testing::SizeIs;
 using Kind = CommitMessage::Kind;
-using State = CommitParticipant::State;
 
 constexpr NodeId kCoordinator{0};
 
@@ -87,7 +86,7 @@ TEST(TwoPhaseCommit, KeepsAParticipantInDoubtUntilTheCoordinatorAnswers) {
   EXPECT_EQ(restarted.tick(1s).at(0).kind, Kind::kInquire);
   std::vector<CommitMessage> out;
   const CommitMessage commit{Kind::kCommit, 7, kCoordinator, kA};
-  EXPECT_EQ(restarted.receive(commit, 1s, &out), State::kCommitted);
+  EXPECT_EQ(restarted.receive(commit, 1s, &out), CommitParticipant::State::kCommitted);
   EXPECT_EQ(restarted.receive(commit, 1s, &out), std::nullopt) << "applied once";
   EXPECT_THAT(out, SizeIs(2)) << "but acknowledged each time";
   EXPECT_EQ(restarted.next_deadline(), Time::max());
@@ -134,9 +133,9 @@ class Nodes {
   void check_that_all_agree(std::uint64_t transactions) {
     std::uint64_t committed = 0;
     for (std::uint64_t transaction = 1; transaction <= transactions; ++transaction) {
-      const std::set<State>& states = decided_[transaction];
+      const std::set<CommitParticipant::State>& states = decided_[transaction];
       ASSERT_LE(states.size(), 1U) << "transaction " << transaction;
-      if (states.contains(State::kCommitted)) {
+      if (states.contains(CommitParticipant::State::kCommitted)) {
         ASSERT_EQ(applied_[transaction], 3) << "on all of them, once";
         ++committed;
       }
@@ -183,7 +182,7 @@ class Nodes {
     CommitParticipant::Messages out;
     if (const auto state = participant.receive(message, now(), &out)) {
       decided_[message.transaction].insert(*state);
-      applied_[message.transaction] += *state == State::kCommitted ? 1 : 0;
+      applied_[message.transaction] += *state == CommitParticipant::State::kCommitted ? 1 : 0;
     }
     send(out);
   }
@@ -198,7 +197,7 @@ class Nodes {
   FaultyNetwork network_;
   std::unique_ptr<CommitCoordinator> coordinator_;
   std::map<std::uint32_t, std::unique_ptr<CommitParticipant>> participants_;
-  std::map<std::uint64_t, std::set<State>> decided_;
+  std::map<std::uint64_t, std::set<CommitParticipant::State>> decided_;
   std::map<std::uint64_t, int> applied_;
   std::uint64_t committed_ = 0;
 };

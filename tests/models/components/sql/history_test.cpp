@@ -7,7 +7,7 @@ namespace napkin::components {
 namespace {
 
 /// Rows that break a promise of the database, of ten that are read and written all the time.
-double violations(const std::string& keys, const std::string& timeline = "[]") {
+double broken_rows(const std::string& keys, const std::string& timeline = "[]") {
   return run(fmt::format(R"(
 components:
   users:
@@ -29,15 +29,15 @@ timeline: {}
 const char* const kFailOver = R"([{at: 3.001s, kill: "db.shard[0].primary", for: 3s}])";
 
 TEST(SqlHistory, APrimaryIsLinearizable) {
-  EXPECT_EQ(violations("replicas: 1"), 0);
-  EXPECT_EQ(violations("replicas: 3, shards: 2"), 0);
-  EXPECT_EQ(violations("replicas: 1", R"([{at: 3s, kill: "db.shard[0].node[0]", for: 1s}])"), 0);
+  EXPECT_EQ(broken_rows("replicas: 1"), 0);
+  EXPECT_EQ(broken_rows("replicas: 3, shards: 2"), 0);
+  EXPECT_EQ(broken_rows("replicas: 1", R"([{at: 3s, kill: "db.shard[0].node[0]", for: 1s}])"), 0);
 }
 
 TEST(SqlHistory, OnlyReplicationBeforeTheReplyKeepsThePromiseInAFailOver) {
-  EXPECT_EQ(violations("replicas: 2, replication: semi_sync", kFailOver), 0);
+  EXPECT_EQ(broken_rows("replicas: 2, replication: semi_sync", kFailOver), 0);
   // The primary acknowledges writes for a second that the replica never gets.
-  EXPECT_GT(violations("replicas: 2, replication: async", R"([
+  EXPECT_GT(broken_rows("replicas: 2, replication: async", R"([
     {at: 2s, partition: ["db.shard[0].node[0]", "db.shard[0].node[1]"], for: 4s},
     {at: 3.001s, kill: "db.shard[0].node[0]", for: 3s}])"),
             0);
@@ -48,8 +48,8 @@ TEST(SqlHistory, OnlyReplicationBeforeTheReplyKeepsThePromiseInAFailOver) {
 TEST(SqlHistory, AReadReturnsNoWriteThatTheReplicasDoNotHave) {
   for (const char* const mode : {"semi_sync", "sync"}) {
     EXPECT_EQ(
-        violations(fmt::format("replicas: 2, acknowledge_timeout: 100s, replication: {}", mode),
-                   R"([
+        broken_rows(fmt::format("replicas: 2, acknowledge_timeout: 100s, replication: {}", mode),
+                    R"([
     {at: 2s, partition: ["db.shard[0].node[0]", "db.shard[0].node[1]"], for: 4s},
     {at: 2s, partition: ["db.shard[0].node[0]", db.control], for: 4s}])"),
         0)
@@ -58,7 +58,7 @@ TEST(SqlHistory, AReadReturnsNoWriteThatTheReplicasDoNotHave) {
 }
 
 TEST(SqlHistory, ReplicasPromiseNothing) {
-  EXPECT_EQ(violations("replicas: 2, read_from: replicas"), 0);
+  EXPECT_EQ(broken_rows("replicas: 2, read_from: replicas"), 0);
 }
 
 }  // namespace

@@ -14,8 +14,8 @@ namespace {
 
 using Kind = LawParameter::Kind;
 
-constexpr double kMax = std::numeric_limits<double>::max();
-constexpr std::array kHostile{-kMax,
+constexpr double kLargestDouble = std::numeric_limits<double>::max();
+constexpr std::array kHostile{-kLargestDouble,
                               -1e9,
                               -1.0,
                               -0.0,
@@ -36,7 +36,7 @@ constexpr std::array kHostile{-kMax,
                               1e9,
                               1e15,
                               1e100,
-                              kMax,
+                              kLargestDouble,
                               std::numeric_limits<double>::infinity()};
 
 double hostile_number(RandomStream& random) {
