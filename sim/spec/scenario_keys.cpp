@@ -82,7 +82,7 @@ void declare(Declaration<LineKeys>& keys) {
   keys.law("latency", &LineKeys::latency).help("one-way latency; by default that of the distance");
   keys.bandwidth("bandwidth", &LineKeys::bandwidth)
       .more_than("0bps")
-      .help("bandwidth of the line; by default unlimited");
+      .help("bandwidth of a line between regions; by default unlimited");
   keys.ratio("loss", &LineKeys::loss).otherwise("0%").help("share of messages that are lost");
   keys.ratio("duplicate", &LineKeys::duplicate)
       .otherwise("0%")
