@@ -2,7 +2,6 @@
 import {html} from '../report/dom.ts';
 import type {Question} from './contents.ts';
 import type {Desk} from './desk.ts';
-import {LATEST_EDITION} from './editions.ts';
 import {codeIn, isAddress, linkTo, sharedIn} from './links.ts';
 import type {Parts} from './parts.ts';
 import {dataOf} from './place.ts';
@@ -110,7 +109,7 @@ function isQuestion(text: string): boolean {
 
 /** Opens the answer to start from. `files` are those of the question. */
 async function openQuestion({desk, program}: Parts, open: Open, fileName: string, files: Files): Promise<void> {
-  const outcome = await program.run({words: ['--page', 'question', fileName, LATEST_EDITION], folder: '/scenarios/own',
+  const outcome = await program.run({words: ['--page', 'question', fileName], folder: '/scenarios/own',
     files: {...desk.contents.files, ...files}}, {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
   if (outcome?.status !== 0) {
     return notify(`The question cannot be read. ${printed(outcome?.errors ?? '').textContent.split('\n')[0]}`);

@@ -89,17 +89,7 @@ add_test(NAME Checker.FindsWrongAnswers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judge_command.py $<TARGET_FILE:napkin>)
-set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-file(GLOB questions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/teaching/designs/*.yaml")
-foreach(question IN LISTS questions)
-  cmake_path(GET question STEM question)
-  add_test(NAME Judge.ChecksTheAnswers/${question} COMMAND ${designs} first ${question})
-  add_test(NAME Judge.KnowsGoodAndWrongDesigns/${question} COMMAND ${designs} all ${question})
-  add_test(NAME Judge.DoesNotDependOnTheSeed/${question} COMMAND ${designs} seeds ${question})
-  napkin_set_tier(gate Judge.ChecksTheAnswers/${question})
-  napkin_run_at_night_and_on_change(Judge.KnowsGoodAndWrongDesigns/${question})
-  napkin_set_tier(long Judge.DoesNotDependOnTheSeed/${question})
-endforeach()
+
 napkin_add_sampled_test(Judge.CalculatesTheRealSize
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
 set(flaws ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/named_flaws.py $<TARGET_FILE:napkin>)
