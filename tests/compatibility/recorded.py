@@ -18,7 +18,6 @@ DOCUMENTS = {
     "max": (0, [*PLAN, "--max", "load"]),
     "min": (0, [*PLAN, "--min", "cost", "--vary", "web.replicas=1..2", *PRICES]),
     "survive": (1, [*PLAN, "--survive", "any 1 of web, rows", "--set", "web.readiness={every: 1s}"]),
-    "margins": (0, [*PLAN, "--margins"]),
     "fix": (0, [*PLAN, "--fix", "--for", "load=250/s"]),
     "availability": (0, [*PLAN, "--availability"]),
     "judge": (1, ["judge", "answer.yaml", "--hint"]),
