@@ -15,7 +15,7 @@ endif()
 set(napkin_cold_sources
   "(cli|planning|reports|teaching)/"
   "import/(calibration|comparison|configs|writing)/"
-  "sim/(compile|model|run/causes|run/lumps|scenario|spec|swarm|timeline)/"
+  "sim/(compile|measure|model|run/(calendar|causes|later|lumps)|scenario|spec|swarm|timeline)/"
   "models/(common|components)/.*(keys|profile|trials)\\.cpp$")
 list(JOIN napkin_cold_sources "|" napkin_cold_sources)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
@@ -60,12 +60,12 @@ function(napkin_precompile target kind)
       target_link_libraries(${carrier} PRIVATE fmt::fmt)
       target_precompile_headers(${carrier} PRIVATE ${napkin_text_headers} ${napkin_${kind}_headers})
     endif()
-    if(kind STREQUAL cold)
+    if(kind STREQUAL "cold")
       target_compile_options(${carrier} PRIVATE "${napkin_cold_options}")
     endif()
   endif()
   target_precompile_headers(${target} REUSE_FROM ${carrier})
-  if(kind STREQUAL cold)
+  if(kind STREQUAL "cold")
     target_compile_options(${target} PRIVATE "${napkin_cold_options}")
   endif()
 endfunction()
