@@ -22,7 +22,7 @@ void PrintTo(const Example& example, std::ostream* out) {
   *out << example.path << " includes " << example.include;
 }
 
-std::vector<std::string> found_in(const Example& example) {
+std::vector<std::string> includes_found_in(const Example& example) {
   return planted(check_includes, example.path, "\n#include " + example.include + "  // why\n");
 }
 
@@ -31,11 +31,11 @@ class Allowed : public testing::TestWithParam<Example> {};
 class Forbidden : public testing::TestWithParam<Example> {};
 
 TEST_P(Allowed, IsNotReported) {
-  EXPECT_THAT(found_in(GetParam()), IsEmpty());
+  EXPECT_THAT(includes_found_in(GetParam()), IsEmpty());
 }
 
 TEST_P(Forbidden, IsReportedWithItsLine) {
-  EXPECT_THAT(found_in(GetParam()), ElementsAre(testing::StartsWith("2: ")));
+  EXPECT_THAT(includes_found_in(GetParam()), ElementsAre(testing::StartsWith("2: ")));
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -110,13 +110,13 @@ INSTANTIATE_TEST_SUITE_P(Packages,
 
 TEST(IncludeRules, SayWhichFoldersMayBeIncluded) {
   EXPECT_THAT(
-      found_in({"reports/summary.cpp", "\"sim/kernel/time.h\""}),
+      includes_found_in({"reports/summary.cpp", "\"sim/kernel/time.h\""}),
       ElementsAre(HasSubstr("reports may include only from sim/base, sim/stats, sim/measure, "
                             "reports, and not sim/kernel/time.h")));
 }
 
 TEST(IncludeRules, NameTheOwnerOfAPackage) {
-  EXPECT_THAT(found_in({"sim/run/run.cpp", "<yaml-cpp/yaml.h>"}),
+  EXPECT_THAT(includes_found_in({"sim/run/run.cpp", "<yaml-cpp/yaml.h>"}),
               ElementsAre(HasSubstr("yaml-cpp/ may be used only by sim/yaml")));
 }
 

@@ -218,7 +218,7 @@ class ClockThatGoesBack : public ::testing::TestWithParam<Subject> {};
 TEST_P(ClockThatGoesBack, CountsAsStandingStill) {
   const Use corrected = GetParam().make();
   const Use still = GetParam().make();
-  testing::RandomWords random(1);
+  fixtures::RandomWords random(1);
   std::set<double> answers;
   Time now = 100s;
   Time latest = now;

@@ -4,7 +4,7 @@
 
 #include "models/algorithms/hash/mix.h"
 
-namespace napkin::algorithms::testing {
+namespace napkin::algorithms::fixtures {
 
 /// splitmix64: a fixed stream of 64-bit words for seeded tests.
 class RandomWords {
@@ -23,4 +23,4 @@ class RandomWords {
   std::uint64_t state_;
 };
 
-}  // namespace napkin::algorithms::testing
+}  // namespace napkin::algorithms::fixtures

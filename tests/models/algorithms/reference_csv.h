@@ -9,7 +9,7 @@
 
 #include "tests/source_folder.h"
 
-namespace napkin::algorithms::testing {
+namespace napkin::algorithms::fixtures {
 
 using CsvRow = std::vector<std::string>;
 
@@ -56,4 +56,4 @@ inline std::vector<CsvRow> rows_of(const std::vector<CsvRow>& rows, std::string_
   return selected;
 }
 
-}  // namespace napkin::algorithms::testing
+}  // namespace napkin::algorithms::fixtures

@@ -24,13 +24,13 @@ Quantity parse(std::string_view text, QuantityKind kind) {
   return result.value_or(Quantity{});
 }
 
-struct QuantityReading {
+struct WrittenQuantity {
   std::string_view text;
   QuantityKind kind;
   double value;
 };
 
-class QuantityReading : public ::testing::TestWithParam<QuantityReading> {};
+class QuantityReading : public ::testing::TestWithParam<WrittenQuantity> {};
 
 TEST_P(QuantityReading, GivesBaseUnits) {
   EXPECT_EQ(parse(GetParam().text, GetParam().kind).value, GetParam().value);
@@ -39,61 +39,61 @@ TEST_P(QuantityReading, GivesBaseUnits) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     QuantityReading,
-    ::testing::Values(QuantityReading{"5ms", QuantityKind::kDuration, 5e6},
-                      QuantityReading{"0.1ms", QuantityKind::kDuration, 1e5},
-                      QuantityReading{"4.35us", QuantityKind::kDuration, 4350},
-                      QuantityReading{"3µs", QuantityKind::kDuration, 3000},
-                      QuantityReading{"2min", QuantityKind::kDuration, 120e9},
-                      QuantityReading{"1d", QuantityKind::kDuration, 86'400e9},
-                      QuantityReading{"0s", QuantityKind::kDuration, 0},
-                      QuantityReading{"-5ms", QuantityKind::kDuration, -5e6},
-                      QuantityReading{"1.5e3ms", QuantityKind::kDuration, 1.5e9},
-                      QuantityReading{"100k/s", QuantityKind::kRate, 1e5},
-                      QuantityReading{"6/min", QuantityKind::kRate, 0.1},
-                      QuantityReading{"86.4M/day", QuantityKind::kRate, 1000},
-                      QuantityReading{"2/ms", QuantityKind::kRate, 2000},
-                      QuantityReading{"30B", QuantityKind::kBytes, 30},
-                      QuantityReading{"4MiB", QuantityKind::kBytes, 4'194'304},
-                      QuantityReading{"1.5kB", QuantityKind::kBytes, 1500},
-                      QuantityReading{"10Gbps", QuantityKind::kBandwidth, 1e10},
-                      QuantityReading{"1MB/s", QuantityKind::kBandwidth, 8e6},
-                      QuantityReading{"20%", QuantityKind::kRatio, 0.2},
-                      QuantityReading{"0.1%", QuantityKind::kRatio, 0.001},
-                      QuantityReading{"7%", QuantityKind::kRatio, 0.07},
-                      QuantityReading{"50ppm", QuantityKind::kRatio, 5e-5},
-                      QuantityReading{"100M", QuantityKind::kCount, 1e8},
-                      QuantityReading{"1.5k", QuantityKind::kCount, 1500},
-                      QuantityReading{"2.5", QuantityKind::kNumber, 2.5},
-                      QuantityReading{"1e-3", QuantityKind::kNumber, 1e-3},
-                      QuantityReading{"$0.02", QuantityKind::kMoney, 0.02},
-                      QuantityReading{"$150k", QuantityKind::kMoney, 150'000},
-                      QuantityReading{"5 ms", QuantityKind::kDuration, 5e6},
-                      QuantityReading{"5\u00a0MS", QuantityKind::kDuration, 5e6},
-                      QuantityReading{"1,5ms", QuantityKind::kDuration, 1.5e6},
-                      QuantityReading{"1m30s", QuantityKind::kDuration, 90e9},
-                      QuantityReading{"1h 30 min", QuantityKind::kDuration, 5400e9},
-                      QuantityReading{"1w", QuantityKind::kDuration, 604800e9},
-                      QuantityReading{"5 milliseconds", QuantityKind::kDuration, 5e6},
-                      QuantityReading{"11.362042623ms", QuantityKind::kDuration, 11362043},
-                      QuantityReading{"0.30000000000000004441s", QuantityKind::kDuration, 3e8},
-                      QuantityReading{"1000 rps", QuantityKind::kRate, 1000},
-                      QuantityReading{"500 QPS", QuantityKind::kRate, 500},
-                      QuantityReading{"1000 TPS", QuantityKind::kRate, 1000},
-                      QuantityReading{"60/m", QuantityKind::kRate, 1},
-                      QuantityReading{"60 rpm", QuantityKind::kRate, 1},
-                      QuantityReading{"1.2K req/s", QuantityKind::kRate, 1200},
-                      QuantityReading{"120 requests per minute", QuantityKind::kRate, 2},
-                      QuantityReading{"512Mi", QuantityKind::kBytes, 536870912},
-                      QuantityReading{"1KB", QuantityKind::kBytes, 1000},
-                      QuantityReading{"1.3MiB", QuantityKind::kBytes, 1363149},
-                      QuantityReading{"100MBps", QuantityKind::kBandwidth, 8e8},
-                      QuantityReading{"5 Gb/s", QuantityKind::kBandwidth, 5e9},
-                      QuantityReading{"99,9 %", QuantityKind::kRatio, 0.999},
-                      QuantityReading{"1_000", QuantityKind::kCount, 1000},
-                      QuantityReading{"1,000,000", QuantityKind::kCount, 1e6},
-                      QuantityReading{"1.234,5", QuantityKind::kNumber, 1234.5},
-                      QuantityReading{"+.5", QuantityKind::kNumber, 0.5},
-                      QuantityReading{"-$3", QuantityKind::kMoney, -3}));
+    ::testing::Values(WrittenQuantity{"5ms", QuantityKind::kDuration, 5e6},
+                      WrittenQuantity{"0.1ms", QuantityKind::kDuration, 1e5},
+                      WrittenQuantity{"4.35us", QuantityKind::kDuration, 4350},
+                      WrittenQuantity{"3µs", QuantityKind::kDuration, 3000},
+                      WrittenQuantity{"2min", QuantityKind::kDuration, 120e9},
+                      WrittenQuantity{"1d", QuantityKind::kDuration, 86'400e9},
+                      WrittenQuantity{"0s", QuantityKind::kDuration, 0},
+                      WrittenQuantity{"-5ms", QuantityKind::kDuration, -5e6},
+                      WrittenQuantity{"1.5e3ms", QuantityKind::kDuration, 1.5e9},
+                      WrittenQuantity{"100k/s", QuantityKind::kRate, 1e5},
+                      WrittenQuantity{"6/min", QuantityKind::kRate, 0.1},
+                      WrittenQuantity{"86.4M/day", QuantityKind::kRate, 1000},
+                      WrittenQuantity{"2/ms", QuantityKind::kRate, 2000},
+                      WrittenQuantity{"30B", QuantityKind::kBytes, 30},
+                      WrittenQuantity{"4MiB", QuantityKind::kBytes, 4'194'304},
+                      WrittenQuantity{"1.5kB", QuantityKind::kBytes, 1500},
+                      WrittenQuantity{"10Gbps", QuantityKind::kBandwidth, 1e10},
+                      WrittenQuantity{"1MB/s", QuantityKind::kBandwidth, 8e6},
+                      WrittenQuantity{"20%", QuantityKind::kRatio, 0.2},
+                      WrittenQuantity{"0.1%", QuantityKind::kRatio, 0.001},
+                      WrittenQuantity{"7%", QuantityKind::kRatio, 0.07},
+                      WrittenQuantity{"50ppm", QuantityKind::kRatio, 5e-5},
+                      WrittenQuantity{"100M", QuantityKind::kCount, 1e8},
+                      WrittenQuantity{"1.5k", QuantityKind::kCount, 1500},
+                      WrittenQuantity{"2.5", QuantityKind::kNumber, 2.5},
+                      WrittenQuantity{"1e-3", QuantityKind::kNumber, 1e-3},
+                      WrittenQuantity{"$0.02", QuantityKind::kMoney, 0.02},
+                      WrittenQuantity{"$150k", QuantityKind::kMoney, 150'000},
+                      WrittenQuantity{"5 ms", QuantityKind::kDuration, 5e6},
+                      WrittenQuantity{"5\u00a0MS", QuantityKind::kDuration, 5e6},
+                      WrittenQuantity{"1,5ms", QuantityKind::kDuration, 1.5e6},
+                      WrittenQuantity{"1m30s", QuantityKind::kDuration, 90e9},
+                      WrittenQuantity{"1h 30 min", QuantityKind::kDuration, 5400e9},
+                      WrittenQuantity{"1w", QuantityKind::kDuration, 604800e9},
+                      WrittenQuantity{"5 milliseconds", QuantityKind::kDuration, 5e6},
+                      WrittenQuantity{"11.362042623ms", QuantityKind::kDuration, 11362043},
+                      WrittenQuantity{"0.30000000000000004441s", QuantityKind::kDuration, 3e8},
+                      WrittenQuantity{"1000 rps", QuantityKind::kRate, 1000},
+                      WrittenQuantity{"500 QPS", QuantityKind::kRate, 500},
+                      WrittenQuantity{"1000 TPS", QuantityKind::kRate, 1000},
+                      WrittenQuantity{"60/m", QuantityKind::kRate, 1},
+                      WrittenQuantity{"60 rpm", QuantityKind::kRate, 1},
+                      WrittenQuantity{"1.2K req/s", QuantityKind::kRate, 1200},
+                      WrittenQuantity{"120 requests per minute", QuantityKind::kRate, 2},
+                      WrittenQuantity{"512Mi", QuantityKind::kBytes, 536870912},
+                      WrittenQuantity{"1KB", QuantityKind::kBytes, 1000},
+                      WrittenQuantity{"1.3MiB", QuantityKind::kBytes, 1363149},
+                      WrittenQuantity{"100MBps", QuantityKind::kBandwidth, 8e8},
+                      WrittenQuantity{"5 Gb/s", QuantityKind::kBandwidth, 5e9},
+                      WrittenQuantity{"99,9 %", QuantityKind::kRatio, 0.999},
+                      WrittenQuantity{"1_000", QuantityKind::kCount, 1000},
+                      WrittenQuantity{"1,000,000", QuantityKind::kCount, 1e6},
+                      WrittenQuantity{"1.234,5", QuantityKind::kNumber, 1234.5},
+                      WrittenQuantity{"+.5", QuantityKind::kNumber, 0.5},
+                      WrittenQuantity{"-$3", QuantityKind::kMoney, -3}));
 
 TEST(Quantity, NegativeZeroIsZero) {
   EXPECT_FALSE(std::signbit(parse("-0", QuantityKind::kNumber).value));
@@ -110,13 +110,13 @@ TEST(Quantity, HoldsTheLongestDuration) {
               HasSubstr("too large"));
 }
 
-struct Refusal {
+struct RefusedQuantity {
   std::string_view text;
   QuantityKind kind;
   std::string_view explained;
 };
 
-class QuantityRefusal : public ::testing::TestWithParam<Refusal> {};
+class QuantityRefusal : public ::testing::TestWithParam<RefusedQuantity> {};
 
 TEST_P(QuantityRefusal, SaysWhyAndHowToMendIt) {
   const Parsed<Quantity> result = parse_quantity(GetParam().text, GetParam().kind);
@@ -128,40 +128,41 @@ TEST_P(QuantityRefusal, SaysWhyAndHowToMendIt) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     QuantityRefusal,
-    ::testing::Values(Refusal{"", QuantityKind::kNumber, "empty"},
-                      Refusal{"fast", QuantityKind::kDuration, "expected a duration such as 5ms"},
-                      Refusal{"60", QuantityKind::kDuration, "write 60s or 60ms"},
-                      Refusal{"60", QuantityKind::kRate, "write 60/s or 60/min"},
-                      Refusal{"60", QuantityKind::kBytes, "write 60B or 60KiB"},
-                      Refusal{"60", QuantityKind::kBandwidth, "write 60Mbps or 60Gbps"},
-                      Refusal{"60", QuantityKind::kRatio, "write 60%"},
-                      Refusal{"0.2", QuantityKind::kRatio, "write 20%"},
-                      Refusal{"60", QuantityKind::kMoney, "write $60"},
-                      Refusal{"010", QuantityKind::kCount, "no leading zeros"},
-                      Refusal{"00", QuantityKind::kCount, "no leading zeros"},
-                      Refusal{"0x10", QuantityKind::kCount, "only decimal"},
-                      Refusal{"1,000", QuantityKind::kCount, "write 1000"},
-                      Refusal{"5.", QuantityKind::kNumber, "a digit must follow"},
-                      Refusal{"inf", QuantityKind::kNumber, "is not a number"},
-                      Refusal{".nan", QuantityKind::kNumber, "is not a number"},
-                      Refusal{"1e400", QuantityKind::kNumber, "out of range"},
-                      Refusal{"1e-400", QuantityKind::kNumber, "out of range"},
-                      Refusal{"1234567890123456789", QuantityKind::kCount, "more than 18 digits"},
-                      Refusal{"1e19", QuantityKind::kCount, "too large"},
-                      Refusal{"1.5", QuantityKind::kCount, "not a whole number"},
-                      Refusal{"0.5B", QuantityKind::kBytes, "whole number of bytes"},
-                      Refusal{"0.5ns", QuantityKind::kDuration, "finer than a nanosecond"},
-                      Refusal{"5mss", QuantityKind::kDuration, "expected a duration"},
-                      Refusal{"5k", QuantityKind::kRate, "write 5k/s or 5k/min"},
-                      Refusal{"1B", QuantityKind::kCount, "is a size, not a count"},
-                      Refusal{"5MiB", QuantityKind::kDuration, "is a size, not a duration"},
-                      Refusal{"20%", QuantityKind::kCount, "is a ratio, not a count"},
-                      Refusal{"1,500ms", QuantityKind::kDuration, "write 1500ms or 1.500ms"},
-                      Refusal{"500m", QuantityKind::kCount, "may mean 0.5 or 500M | expected"},
-                      Refusal{"512m", QuantityKind::kBytes, "write 512MB or 512MiB"},
-                      Refusal{"8Mb", QuantityKind::kBytes, "write 8MB or 1MB"},
-                      Refusal{"30s1m", QuantityKind::kDuration, "unknown unit"},
-                      Refusal{"5ms5", QuantityKind::kDuration, "unknown unit"}));
+    ::testing::Values(
+        RefusedQuantity{"", QuantityKind::kNumber, "empty"},
+        RefusedQuantity{"fast", QuantityKind::kDuration, "expected a duration such as 5ms"},
+        RefusedQuantity{"60", QuantityKind::kDuration, "write 60s or 60ms"},
+        RefusedQuantity{"60", QuantityKind::kRate, "write 60/s or 60/min"},
+        RefusedQuantity{"60", QuantityKind::kBytes, "write 60B or 60KiB"},
+        RefusedQuantity{"60", QuantityKind::kBandwidth, "write 60Mbps or 60Gbps"},
+        RefusedQuantity{"60", QuantityKind::kRatio, "write 60%"},
+        RefusedQuantity{"0.2", QuantityKind::kRatio, "write 20%"},
+        RefusedQuantity{"60", QuantityKind::kMoney, "write $60"},
+        RefusedQuantity{"010", QuantityKind::kCount, "no leading zeros"},
+        RefusedQuantity{"00", QuantityKind::kCount, "no leading zeros"},
+        RefusedQuantity{"0x10", QuantityKind::kCount, "only decimal"},
+        RefusedQuantity{"1,000", QuantityKind::kCount, "write 1000"},
+        RefusedQuantity{"5.", QuantityKind::kNumber, "a digit must follow"},
+        RefusedQuantity{"inf", QuantityKind::kNumber, "is not a number"},
+        RefusedQuantity{".nan", QuantityKind::kNumber, "is not a number"},
+        RefusedQuantity{"1e400", QuantityKind::kNumber, "out of range"},
+        RefusedQuantity{"1e-400", QuantityKind::kNumber, "out of range"},
+        RefusedQuantity{"1234567890123456789", QuantityKind::kCount, "more than 18 digits"},
+        RefusedQuantity{"1e19", QuantityKind::kCount, "too large"},
+        RefusedQuantity{"1.5", QuantityKind::kCount, "not a whole number"},
+        RefusedQuantity{"0.5B", QuantityKind::kBytes, "whole number of bytes"},
+        RefusedQuantity{"0.5ns", QuantityKind::kDuration, "finer than a nanosecond"},
+        RefusedQuantity{"5mss", QuantityKind::kDuration, "expected a duration"},
+        RefusedQuantity{"5k", QuantityKind::kRate, "write 5k/s or 5k/min"},
+        RefusedQuantity{"1B", QuantityKind::kCount, "is a size, not a count"},
+        RefusedQuantity{"5MiB", QuantityKind::kDuration, "is a size, not a duration"},
+        RefusedQuantity{"20%", QuantityKind::kCount, "is a ratio, not a count"},
+        RefusedQuantity{"1,500ms", QuantityKind::kDuration, "write 1500ms or 1.500ms"},
+        RefusedQuantity{"500m", QuantityKind::kCount, "may mean 0.5 or 500M | expected"},
+        RefusedQuantity{"512m", QuantityKind::kBytes, "write 512MB or 512MiB"},
+        RefusedQuantity{"8Mb", QuantityKind::kBytes, "write 8MB or 1MB"},
+        RefusedQuantity{"30s1m", QuantityKind::kDuration, "unknown unit"},
+        RefusedQuantity{"5ms5", QuantityKind::kDuration, "unknown unit"}));
 
 TEST(Quantity, FindsTheKindByTheUnit) {
   EXPECT_EQ(parse_any_quantity("5ms")->kind, QuantityKind::kDuration);

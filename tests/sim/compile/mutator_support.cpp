@@ -10,7 +10,7 @@ namespace napkin::components {
 namespace {
 
 /// The change to the key at a path while the tree is written.
-struct Change {
+struct MutantEdit {
   std::string path;
   bool dropped = false;
   bool doubled = false;
@@ -21,7 +21,7 @@ struct Change {
 /// Writes a tree in block style, and records the position of the changed key.
 class Writer {
  public:
-  explicit Writer(const Change& change) : change_(change) {}
+  explicit Writer(const MutantEdit& change) : change_(change) {}
 
   void write(const Node& node) { write_block(node, "", 0); }
 
@@ -115,7 +115,7 @@ class Writer {
     }
   }
 
-  const Change& change_;
+  const MutantEdit& change_;
   std::string text_;
   std::size_t lines_ = 0;
   std::size_t line_ = 0;
@@ -235,7 +235,7 @@ class Mutator {
     }
   }
 
-  void add(Damage damage, const NodeEntry& entry, const Change& change, std::string words) {
+  void add(Damage damage, const NodeEntry& entry, const MutantEdit& change, std::string words) {
     if (!is_wanted_(count_++)) {
       return;
     }
@@ -263,7 +263,7 @@ std::vector<Mutant> mutants_of(const Node& root, const MutantChoice& is_wanted) 
 }
 
 std::string written(const Node& root) {
-  const Change none;
+  const MutantEdit none;
   Writer writer(none);
   writer.write(root);
   return writer.text();

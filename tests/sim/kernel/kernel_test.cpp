@@ -14,10 +14,10 @@
 namespace napkin {
 namespace {
 
+using fixtures::Log;
+using fixtures::RecordedEvent;
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
-using testing::Log;
-using testing::RecordedEvent;
 
 class KernelTest : public ::testing::Test {
  protected:

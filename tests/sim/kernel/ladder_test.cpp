@@ -41,11 +41,11 @@ std::uint64_t draw(const Law& law, RandomStream& random) {
   return static_cast<std::uint64_t>(law.sample_duration(random).count());
 }
 
-using Delay = std::function<std::uint64_t(RandomStream&)>;
+using DelayDraw = std::function<std::uint64_t(RandomStream&)>;
 
 struct NamedDelay {
   std::string name;
-  Delay delay;
+  DelayDraw delay;
 };
 
 std::vector<NamedDelay> delays() {
@@ -81,12 +81,12 @@ class LadderOrder : public ::testing::TestWithParam<std::tuple<std::size_t, std:
 
 // HOLD: always N pending; each entry that is popped schedules another one.
 TEST_P(LadderOrder, IsThatOfTheHeap) {
-  const Delay delay = delays()[std::get<0>(GetParam())].delay;
+  const DelayDraw delay = delays()[std::get<0>(GetParam())].delay;
   const std::uint64_t pending = std::get<1>(GetParam());
   RandomStream random(7, "ladder", "delay");
   NothingIsDead filter;
   Ladder<NothingIsDead> ladder(filter);
-  testing::ReferenceHeap heap;
+  fixtures::ReferenceHeap heap;
   std::uint64_t order = 0;
   const auto push = [&](std::uint64_t time) {
     const Entry entry{time, order++, 0};
@@ -176,7 +176,7 @@ class LadderAndHeap {
 
   Cancelled cancelled_;
   Ladder<Cancelled> ladder_{cancelled_};
-  testing::ReferenceHeap heap_;
+  fixtures::ReferenceHeap heap_;
   std::vector<std::uint64_t> pending_;  // all that were ever pushed
   std::uint64_t now_ = 0;
   std::uint64_t order_ = 0;

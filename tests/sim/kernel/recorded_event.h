@@ -6,7 +6,7 @@
 
 #include "sim/kernel/event.h"
 
-namespace napkin::testing {
+namespace napkin::fixtures {
 
 /// The numbers of the events, in the order in which they ran.
 using Log = std::vector<int>;
@@ -32,4 +32,4 @@ class RecordedEvent final : public Event {
   std::function<void()> then_;
 };
 
-}  // namespace napkin::testing
+}  // namespace napkin::fixtures

@@ -8,7 +8,7 @@
 
 #include "sim/kernel/entry.h"
 
-namespace napkin::testing {
+namespace napkin::fixtures {
 
 /// The simplest pending-event set, a 4-ary heap. It is the reference for the ladder.
 class ReferenceHeap {
@@ -57,4 +57,4 @@ class ReferenceHeap {
   std::vector<Entry> entries_;
 };
 
-}  // namespace napkin::testing
+}  // namespace napkin::fixtures

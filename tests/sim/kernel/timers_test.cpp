@@ -16,9 +16,9 @@
 namespace napkin {
 namespace {
 
+using fixtures::Log;
+using fixtures::RecordedEvent;
 using ::testing::ElementsAre;
-using testing::Log;
-using testing::RecordedEvent;
 
 class Timers : public ::testing::Test {
  protected:

@@ -12,22 +12,22 @@ namespace {
 
 using ::testing::HasSubstr;
 
-struct Reading {
+struct ObjectiveReading {
   std::vector<Expectation> expectations;
   std::string messages;
 };
 
-Reading read(const std::string& text) {
+ObjectiveReading read(const std::string& text) {
   Diagnostics diagnostics;
   const Node node = load_text(std::make_shared<Source>(Source{"a.yaml", "- " + text}), diagnostics);
-  Reading reading;
+  ObjectiveReading reading;
   reading.expectations = read_expectations(node, diagnostics);
   reading.messages = render(diagnostics);
   return reading;
 }
 
 Expectation expectation(const std::string& text) {
-  const Reading reading = read(text);
+  const ObjectiveReading reading = read(text);
   EXPECT_EQ(reading.messages, "");
   return reading.expectations.empty() ? Expectation{} : reading.expectations.front();
 }
@@ -80,13 +80,13 @@ TEST(Measure, IsPrintedAsItIsWritten) {
   }
 }
 
-struct Case {
+struct ObjectiveCase {
   std::string text;
   std::string place;  // of the mistake, counted with the leading "- "
   std::string expected;
 };
 
-class ExpectationMistake : public ::testing::TestWithParam<Case> {};
+class ExpectationMistake : public ::testing::TestWithParam<ObjectiveCase> {};
 
 TEST_P(ExpectationMistake, IsToldAtItsPlace) {
   const std::string messages = read(GetParam().text).messages;
@@ -97,25 +97,25 @@ TEST_P(ExpectationMistake, IsToldAtItsPlace) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     ExpectationMistake,
-    ::testing::Values(Case{"p99(x) < 200", "12", "write 200s or 200ms"},
-                      Case{"p99(x) < 5%", "12", "is a ratio, not a duration"},
-                      Case{"error_rate(x) < 0.001", "19", "write 0.1%"},
-                      Case{"error_rat(x) < 1%", "3", "did you mean \"error_rate\"?"},
-                      Case{"p100(x) < 1s", "3", "between p0 and p100"},
-                      Case{"p99 < 1s", "7", "a ( is missing here"},
-                      Case{"p99(x < 1s", "8", "is not an address"},
-                      Case{"p99() < 1s", "7", "the measure has no target"},
-                      Case{"p99(2x) < 1s", "7", "is not an address"},
-                      Case{"p99(x, soon) < 1s", "10", "write 20s..25s"},
-                      Case{"p99(x, 5s..5s) < 1s", "10", "ends before it starts"},
-                      Case{"p99(x, 5..6s) < 1s", "10", "write 5s or 5ms"},
-                      Case{"p99(x) = 1s", "10", "write =="},
-                      Case{"p99(x) 1s", "10", "expected a comparison"},
-                      Case{"p99(x) <", "11", "the limit is missing"},
-                      Case{"p99(x) < 1s < 2s", "12", "unknown unit"},
-                      Case{"'p99(x) < 200'", "13", "write 200s"},
-                      Case{"< 5", "3", "expected a measure"},
-                      Case{"[a]", "3", "found a list instead of a single value"}));
+    ::testing::Values(ObjectiveCase{"p99(x) < 200", "12", "write 200s or 200ms"},
+                      ObjectiveCase{"p99(x) < 5%", "12", "is a ratio, not a duration"},
+                      ObjectiveCase{"error_rate(x) < 0.001", "19", "write 0.1%"},
+                      ObjectiveCase{"error_rat(x) < 1%", "3", "did you mean \"error_rate\"?"},
+                      ObjectiveCase{"p100(x) < 1s", "3", "between p0 and p100"},
+                      ObjectiveCase{"p99 < 1s", "7", "a ( is missing here"},
+                      ObjectiveCase{"p99(x < 1s", "8", "is not an address"},
+                      ObjectiveCase{"p99() < 1s", "7", "the measure has no target"},
+                      ObjectiveCase{"p99(2x) < 1s", "7", "is not an address"},
+                      ObjectiveCase{"p99(x, soon) < 1s", "10", "write 20s..25s"},
+                      ObjectiveCase{"p99(x, 5s..5s) < 1s", "10", "ends before it starts"},
+                      ObjectiveCase{"p99(x, 5..6s) < 1s", "10", "write 5s or 5ms"},
+                      ObjectiveCase{"p99(x) = 1s", "10", "write =="},
+                      ObjectiveCase{"p99(x) 1s", "10", "expected a comparison"},
+                      ObjectiveCase{"p99(x) <", "11", "the limit is missing"},
+                      ObjectiveCase{"p99(x) < 1s < 2s", "12", "unknown unit"},
+                      ObjectiveCase{"'p99(x) < 200'", "13", "write 200s"},
+                      ObjectiveCase{"< 5", "3", "expected a measure"},
+                      ObjectiveCase{"[a]", "3", "found a list instead of a single value"}));
 
 TEST(Expectation, AMissingListHoldsNone) {
   Diagnostics diagnostics;

@@ -5,11 +5,11 @@
 namespace napkin {
 namespace {
 
+using fixtures::Ended;
+using fixtures::NetTest;
+using fixtures::Worker;
 using ::testing::ElementsAre;
-using testing::Ended;
 using ::testing::IsEmpty;
-using testing::NetTest;
-using testing::Worker;
 
 using CallTest = NetTest;
 

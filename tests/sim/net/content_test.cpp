@@ -6,7 +6,7 @@ namespace napkin {
 namespace {
 
 using Numbers = std::vector<int>;
-using ContentTest = testing::NetTest;
+using ContentTest = fixtures::NetTest;
 
 /// Returns the list of a request with one more number, and keeps the request's content.
 class Appender final : public Endpoint {

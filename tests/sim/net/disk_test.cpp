@@ -6,7 +6,7 @@ namespace napkin {
 namespace {
 
 using ::testing::ElementsAre;
-using DiskTest = testing::NetTest;
+using DiskTest = fixtures::NetTest;
 
 class DiskOfAHost : public DiskTest {
  protected:

@@ -5,8 +5,8 @@
 namespace napkin {
 namespace {
 
-using testing::NetTest;
-using testing::Worker;
+using fixtures::NetTest;
+using fixtures::Worker;
 
 class GatherTest : public NetTest {
  protected:

@@ -6,10 +6,10 @@
 namespace napkin {
 namespace {
 
+using fixtures::Ended;
+using fixtures::NetTest;
+using fixtures::Worker;
 using ::testing::ElementsAre;
-using testing::Ended;
-using testing::NetTest;
-using testing::Worker;
 
 using LineTest = NetTest;
 

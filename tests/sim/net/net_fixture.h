@@ -14,7 +14,7 @@
 #include "sim/net/gather.h"
 #include "sim/net/world.h"
 
-namespace napkin::testing {
+namespace napkin::fixtures {
 
 /// Works for a while on a core of its host, then replies with the request's value plus one.
 class Worker final : public Endpoint {
@@ -143,4 +143,4 @@ class NetTest : public ::testing::Test {
   std::vector<Ended> ended_;
 };
 
-}  // namespace napkin::testing
+}  // namespace napkin::fixtures

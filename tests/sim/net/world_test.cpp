@@ -10,7 +10,7 @@
 namespace napkin {
 namespace {
 
-using testing::Worker;
+using fixtures::Worker;
 
 /// Two regions, 20 ms apart on the average, whose clients call both servers again and again.
 class TwoRegions {

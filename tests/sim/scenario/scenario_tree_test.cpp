@@ -23,7 +23,7 @@ struct LoadedTree {
   [[nodiscard]] std::string at(std::string_view key) const { return yaml_text(tree.root.at(key)); }
 };
 
-LoadedTree load(std::string text, const std::vector<Setting>& settings = {}) {
+LoadedTree load_tree(std::string text, const std::vector<Setting>& settings = {}) {
   Diagnostics diagnostics;
   LoadedTree loaded;
   loaded.tree = load_scenario(
@@ -33,7 +33,7 @@ LoadedTree load(std::string text, const std::vector<Setting>& settings = {}) {
 }
 
 TEST(Parameters, StandForValuesTextsAndWholeMaps) {
-  const LoadedTree loaded = load(
+  const LoadedTree loaded = load_tree(
       "params: {peak: 5, cost: {p50: 2ms, p99: 20ms}}\n"
       "rate: '{peak}'\nlaw: '{cost}'\nabout: 'at {peak} times {{x}}'\nsum: '{peak * 100/s}'\nlist: "
       "['{peak}', b]\n");
@@ -46,21 +46,21 @@ TEST(Parameters, StandForValuesTextsAndWholeMaps) {
 }
 
 TEST(Parameters, KeepThePlaceWhereTheyAreUsed) {
-  const LoadedTree loaded = load("params: {peak: 5}\nrate: '{peak}'\n");
+  const LoadedTree loaded = load_tree("params: {peak: 5}\nrate: '{peak}'\n");
   EXPECT_EQ(loaded.tree.root.at("rate").mark().line, 2U);
   EXPECT_EQ(loaded.tree.root.at("rate").length(), 8U);
 }
 
 TEST(Parameters, MayUseEachOther) {
-  const LoadedTree loaded = load("params: {b: '{a * 2}', a: 10/s}\nx: '{b}'\n");
+  const LoadedTree loaded = load_tree("params: {b: '{a * 2}', a: 10/s}\nx: '{b}'\n");
   EXPECT_EQ(loaded.messages, "");
   EXPECT_EQ(loaded.at("x"), "20/s");
   EXPECT_EQ(loaded.at("params"), "{b: 20/s, a: 10/s}");
 }
 
 TEST(Parameters, ACircleIsAMistake) {
-  EXPECT_THAT(load("params: {a: '{b}', b: '{a}'}\n").messages, HasSubstr("depends on itself"));
-  EXPECT_THAT(load("params: {a: '{a + 1}'}\n").messages, HasSubstr("depends on itself"));
+  EXPECT_THAT(load_tree("params: {a: '{b}', b: '{a}'}\n").messages, HasSubstr("depends on itself"));
+  EXPECT_THAT(load_tree("params: {a: '{a + 1}'}\n").messages, HasSubstr("depends on itself"));
 }
 
 TEST(Parameters, CannotBlowUpAScenario) {
@@ -70,13 +70,13 @@ TEST(Parameters, CannotBlowUpAScenario) {
     text += "  a" + std::to_string(level) + ": [" + before + "," + before + "," + before + "," +
             before + "]\n";
   }
-  EXPECT_THAT(load(text).messages, HasSubstr("too large"));
+  EXPECT_THAT(load_tree(text).messages, HasSubstr("too large"));
   std::string longer = "params:\n  a0: xxxxxxxxxx\n";
   for (int level = 1; level < 14; ++level) {
     const std::string before = "{a" + std::to_string(level - 1) + "}";
     longer += "  a" + std::to_string(level) + ": '" + before + before + before + "'\n";
   }
-  EXPECT_THAT(load(longer).messages, HasSubstr("too long"));
+  EXPECT_THAT(load_tree(longer).messages, HasSubstr("too long"));
 }
 
 struct TreeCase {
@@ -87,7 +87,7 @@ struct TreeCase {
 class ParameterMistake : public ::testing::TestWithParam<TreeCase> {};
 
 TEST_P(ParameterMistake, IsExplained) {
-  EXPECT_THAT(load(GetParam().text).messages, HasSubstr(GetParam().expected));
+  EXPECT_THAT(load_tree(GetParam().text).messages, HasSubstr(GetParam().expected));
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -108,7 +108,7 @@ INSTANTIATE_TEST_SUITE_P(
                       TreeCase{"{workload: {send: {average: 5}}}", "write 5/s"}));
 
 TEST(Workload, GivesRatesFromTheNapkin) {
-  const LoadedTree loaded = load(
+  const LoadedTree loaded = load_tree(
       "params: {peak: 5}\n"
       "workload: {daily_users: 100M, send_message: {per_user_per_day: 20, peak: '{peak}', bytes: "
       "30B}}\n"
@@ -136,7 +136,7 @@ void declare(Declaration<Client>& keys) {
 }
 
 TEST(Workload, ItsNamesStandWhereAQuantityIsDue) {
-  LoadedTree loaded = load(
+  LoadedTree loaded = load_tree(
       "{workload: {send: {average: 10/s, peak: 3}}, client: {rate: send.peak}, wrong: {rate: "
       "send.bytes}, typo: {rate: sent.peak}}");
   Diagnostics diagnostics;
@@ -150,13 +150,13 @@ TEST(Workload, ItsNamesStandWhereAQuantityIsDue) {
 }
 
 TEST(Setting, ReachesAnyLeaf) {
-  const LoadedTree loaded =
-      load("{run: {seed: 1}, timeline: [{at: 1s}, {at: 2s}], components: {api: {replicas: 2}}}",
-           {{"run.seed", "7"},
-            {"timeline[1].at", "3s"},
-            {"api.replicas", "5"},
-            {"api.cost", "{p50: 1ms, p99: 2ms}"},
-            {"expect", "[lost(x) == 0]"}});
+  const LoadedTree loaded = load_tree(
+      "{run: {seed: 1}, timeline: [{at: 1s}, {at: 2s}], components: {api: {replicas: 2}}}",
+      {{"run.seed", "7"},
+       {"timeline[1].at", "3s"},
+       {"api.replicas", "5"},
+       {"api.cost", "{p50: 1ms, p99: 2ms}"},
+       {"expect", "[lost(x) == 0]"}});
   EXPECT_EQ(loaded.messages, "");
   EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 7}, timeline: [{at: 1s}, {at: 3s}], components: {api: {replicas: 5, "
@@ -170,23 +170,24 @@ TEST(Setting, ReachesAnyLeaf) {
 
 TEST(Setting, MergesMapsButReplacesListItems) {
   const LoadedTree loaded =
-      load("{run: {seed: 1}, timeline: [{at: 1s, kill: api}]}",
-           {{"run", "{duration: 5s}"}, {"timeline[0]", "{at: 2s, pause: db}"}});
+      load_tree("{run: {seed: 1}, timeline: [{at: 1s, kill: api}]}",
+                {{"run", "{duration: 5s}"}, {"timeline[0]", "{at: 2s, pause: db}"}});
   EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 1, duration: 5s}, timeline: [{at: 2s, pause: db}]}");
 }
 
 TEST(Setting, ReachesAParameterByItsName) {
-  EXPECT_EQ(load("{params: {peak: 5}, x: '{peak}'}", {{"peak", "7"}}).at("x"), "7");
+  EXPECT_EQ(load_tree("{params: {peak: 5}, x: '{peak}'}", {{"peak", "7"}}).at("x"), "7");
 }
 
 TEST(Setting, TellsWhatCannotBeSet) {
   const auto told = [](std::string path, std::string value) {
-    return load("{run: {seed: 1}, timeline: [1]}", {{std::move(path), std::move(value)}}).messages;
+    return load_tree("{run: {seed: 1}, timeline: [1]}", {{std::move(path), std::move(value)}})
+        .messages;
   };
   EXPECT_THAT(told("run.seed.deep", "1"), HasSubstr("is not in a map"));
   EXPECT_THAT(told("timeline[1]", "1"), HasSubstr("the list has 1 items"));
-  EXPECT_THAT(load("{params: {peak: 5}}", {{"paek", "7"}}).messages,
+  EXPECT_THAT(load_tree("{params: {peak: 5}}", {{"paek", "7"}}).messages,
               HasSubstr("did you mean \"peak\"?"));
   EXPECT_THAT(told("run[0]", "1"), HasSubstr("there is no list"));
   EXPECT_THAT(told("run..seed", "1"), HasSubstr("is not a path"));
@@ -207,15 +208,15 @@ TEST(Setting, IsSplitAtTheFirstEqualsSign) {
 }
 
 TEST(Merge, LaysMapsOverEachOther) {
-  const LoadedTree base = load("{a: 1, b: {x: 1, y: 2}, c: [1, 2], d: 4}");
-  const LoadedTree above = load("{b: {y: 3, z: 4}, c: [9], d: null, e: 5}");
+  const LoadedTree base = load_tree("{a: 1, b: {x: 1, y: 2}, c: [1, 2], d: 4}");
+  const LoadedTree above = load_tree("{b: {y: 3, z: 4}, c: [9], d: null, e: 5}");
   EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{a: 1, b: {x: 1, y: 3, z: 4}, c: [9], e: 5}");
 }
 
 TEST(Merge, ReplacesWhatSaysSomethingElse) {
-  const LoadedTree base = load("{cost: {p50: 1ms, p99: 2ms}, api: {kind: service, cores: 8}}");
-  const LoadedTree above = load("{cost: {constant: 1ms}, api: {kind: sql}}");
+  const LoadedTree base = load_tree("{cost: {p50: 1ms, p99: 2ms}, api: {kind: service, cores: 8}}");
+  const LoadedTree above = load_tree("{cost: {constant: 1ms}, api: {kind: sql}}");
   EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{cost: {constant: 1ms}, api: {kind: sql}}");
 }

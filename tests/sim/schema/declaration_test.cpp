@@ -68,24 +68,24 @@ void declare(Declaration<Cache>& keys) {
   });
 }
 
-struct Reading {
+struct KeyReading {
   Cache cache;
   std::string messages;
 };
 
-Reading read(std::string text) {
+KeyReading read(std::string text) {
   Diagnostics diagnostics;
   const Node node =
       load_text(std::make_shared<Source>(Source{"cache.yaml", std::move(text)}), diagnostics);
   EXPECT_TRUE(diagnostics.empty()) << render(diagnostics);
-  Reading reading;
+  KeyReading reading;
   reading.cache = declaration_of<Cache>().read(node, diagnostics);
   reading.messages = render(diagnostics);
   return reading;
 }
 
 TEST(Declaration, DefaultsAreReadByTheSameRulesAsValues) {
-  const Reading reading = read("origin: api[2]");
+  const KeyReading reading = read("origin: api[2]");
   EXPECT_EQ(reading.messages, "");
   EXPECT_EQ(reading.cache.capacity, 100'000);
   EXPECT_EQ(reading.cache.ttl, 60s);
@@ -99,7 +99,7 @@ TEST(Declaration, DefaultsAreReadByTheSameRulesAsValues) {
 }
 
 TEST(Declaration, ReadsEveryTypeOfValue) {
-  const Reading reading = read(
+  const KeyReading reading = read(
       "{origin: a, capacity: 2k, ttl: 5ms, eviction: lfu, hits: 20%, load: 6/min, block: 1B, "
       "label: x,"
       " warm: true, deadline: 1ms, steps: [1s, 2s], prices: {disk: $0.02}, retry: {attempts: 2},"
@@ -131,12 +131,12 @@ TEST(Declaration, TellsAllMistakesAtOnceWithTheirPlaces) {
             "      = write 60s or 60ms\n");
 }
 
-struct Case {
+struct KeyCase {
   std::string text;
   std::string expected;
 };
 
-class DeclarationMistake : public ::testing::TestWithParam<Case> {};
+class DeclarationMistake : public ::testing::TestWithParam<KeyCase> {};
 
 TEST_P(DeclarationMistake, IsExplained) {
   EXPECT_THAT(read(GetParam().text).messages, HasSubstr(GetParam().expected));
@@ -145,29 +145,29 @@ TEST_P(DeclarationMistake, IsExplained) {
 INSTANTIATE_TEST_SUITE_P(
     All,
     DeclarationMistake,
-    ::testing::Values(Case{"ttl: 1s", "missing key \"origin\""},
-                      Case{"{origin: a, ttl: 5MiB}", "\"5MiB\" is a size, not a duration"},
-                      Case{"{origin: a, ttl: 0s}", "expected more than 0s"},
-                      Case{"{origin: a, ttl: [1s]}", "found a list instead of a single value"},
-                      Case{"{origin: a, ttl: }", "\"ttl\" has no value"},
-                      Case{"{origin: a, ttl: {peak}}", "write \"{peak}\""},
-                      Case{"{origin: a, hits: 0.2}", "write 20%"},
-                      Case{"{origin: a, hits: 120%}", "expected at least 0%, at most 100%"},
-                      Case{"{origin: a, load: 5}", "write 5/s or 5/min"},
-                      Case{"{origin: a, load: 5k}", "write 5k/s or 5k/min"},
-                      Case{"{origin: a, block: 5}", "write 5B or 5KiB"},
-                      Case{"{origin: a, block: 5GB}", "is too high"},
-                      Case{"{origin: a, warm: yes}", "write true"},
-                      Case{"{origin: a, eviction: lfo}", "did you mean \"lfu\"?"},
-                      Case{"{origin: a, steps: 1s}", "write [1s]"},
-                      Case{"{origin: a, steps: [1s, 2s, 3s]}", "3 items are too many"},
-                      Case{"{origin: a, ttl: ''}", "an empty value is not a number"},
-                      Case{"{origin: a, prices: [1]}", "found a list instead of a map"},
-                      Case{"{origin: a, retry: {attempt: 2}}", "did you mean \"attempts\"?"},
-                      Case{"{origin: a, retry: 5}", "keys: attempts, backoff"},
-                      Case{"{origin: 'a..b'}", "is not an address"},
-                      Case{"{origin: a, deadline: 2min}", "the deadline is longer than the ttl"},
-                      Case{"[1, 2]", "found a list instead of a map of keys"}));
+    ::testing::Values(KeyCase{"ttl: 1s", "missing key \"origin\""},
+                      KeyCase{"{origin: a, ttl: 5MiB}", "\"5MiB\" is a size, not a duration"},
+                      KeyCase{"{origin: a, ttl: 0s}", "expected more than 0s"},
+                      KeyCase{"{origin: a, ttl: [1s]}", "found a list instead of a single value"},
+                      KeyCase{"{origin: a, ttl: }", "\"ttl\" has no value"},
+                      KeyCase{"{origin: a, ttl: {peak}}", "write \"{peak}\""},
+                      KeyCase{"{origin: a, hits: 0.2}", "write 20%"},
+                      KeyCase{"{origin: a, hits: 120%}", "expected at least 0%, at most 100%"},
+                      KeyCase{"{origin: a, load: 5}", "write 5/s or 5/min"},
+                      KeyCase{"{origin: a, load: 5k}", "write 5k/s or 5k/min"},
+                      KeyCase{"{origin: a, block: 5}", "write 5B or 5KiB"},
+                      KeyCase{"{origin: a, block: 5GB}", "is too high"},
+                      KeyCase{"{origin: a, warm: yes}", "write true"},
+                      KeyCase{"{origin: a, eviction: lfo}", "did you mean \"lfu\"?"},
+                      KeyCase{"{origin: a, steps: 1s}", "write [1s]"},
+                      KeyCase{"{origin: a, steps: [1s, 2s, 3s]}", "3 items are too many"},
+                      KeyCase{"{origin: a, ttl: ''}", "an empty value is not a number"},
+                      KeyCase{"{origin: a, prices: [1]}", "found a list instead of a map"},
+                      KeyCase{"{origin: a, retry: {attempt: 2}}", "did you mean \"attempts\"?"},
+                      KeyCase{"{origin: a, retry: 5}", "keys: attempts, backoff"},
+                      KeyCase{"{origin: 'a..b'}", "is not an address"},
+                      KeyCase{"{origin: a, deadline: 2min}", "the deadline is longer than the ttl"},
+                      KeyCase{"[1, 2]", "found a list instead of a map of keys"}));
 
 TEST(Declaration, PassesOverTheKeysOfAnotherReader) {
   Diagnostics diagnostics;

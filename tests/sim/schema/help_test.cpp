@@ -63,7 +63,7 @@ void declare(Declaration<Service>& keys) {
   keys.ratio("share", &Service::share);
 }
 
-Node load(std::string text) {
+Node load_node(std::string text) {
   Diagnostics diagnostics;
   const Node node =
       load_text(std::make_shared<Source>(Source{"a.yaml", std::move(text)}), diagnostics);
@@ -109,7 +109,7 @@ TEST(Help, NamesADeclarationWithinItself) {
 
 TEST(Help, TellsTheDefaultsInForce) {
   const Node node =
-      load("{replicas: 2, steps: [{work: 2ms}, {}], on: {send: {parallel: [{}]}}, retry: {}}");
+      load_node("{replicas: 2, steps: [{work: 2ms}, {}], on: {send: {parallel: [{}]}}, retry: {}}");
   EXPECT_THAT(
       collected(defaults_in_force(declaration_of<Service>().info(), node), &DefaultInForce::text),
       ::testing::ElementsAre("steps[1].work = 1ms",
@@ -292,7 +292,7 @@ TEST(Schema, WantsOfAFileThatExtendsAnotherOnlyWhatItChanges) {
 }
 
 TEST(Help, TellsTheDefaultsOfTheKindThatStandsThere) {
-  const Node node = load("{parts: {a: {kind: step}, b: {kind: service, cost: 1ms}}}");
+  const Node node = load_node("{parts: {a: {kind: step}, b: {kind: service, cost: 1ms}}}");
   EXPECT_THAT(collected(defaults_in_force(parts(), node), &DefaultInForce::text),
               ::testing::ElementsAre(
                   "parts.a.work = 1ms", "parts.b.mode = fast", "parts.b.retry.attempts = 3"));

@@ -20,9 +20,9 @@ struct LawReading {
   std::string messages;
 };
 
-LawReading read(std::string text,
-                QuantityKind unit = QuantityKind::kDuration,
-                std::string folder = "") {
+LawReading read_law_text(std::string text,
+                         QuantityKind unit = QuantityKind::kDuration,
+                         std::string folder = "") {
   Diagnostics diagnostics;
   const Node node = load_text(
       std::make_shared<Source>(Source{"a.yaml", std::move(text), Origin::kFile, std::move(folder)}),
@@ -34,7 +34,7 @@ LawReading read(std::string text,
 }
 
 Law law(std::string text, QuantityKind unit = QuantityKind::kDuration) {
-  const LawReading reading = read(std::move(text), unit);
+  const LawReading reading = read_law_text(std::move(text), unit);
   EXPECT_EQ(reading.messages, "");
   return reading.law.value_or(Law());
 }
@@ -96,8 +96,8 @@ class LawFile : public ::testing::Test {
 };
 
 TEST_F(LawFile, GivesItsValues) {
-  const LawReading reading =
-      read("{empirical: {file: latencies.txt}}", QuantityKind::kDuration, folder_.string());
+  const LawReading reading = read_law_text(
+      "{empirical: {file: latencies.txt}}", QuantityKind::kDuration, folder_.string());
   EXPECT_EQ(reading.messages, "");
   ASSERT_TRUE(reading.law);
   EXPECT_NEAR(reading.law->mean(), 2e6, 1);
@@ -106,14 +106,16 @@ TEST_F(LawFile, GivesItsValues) {
 TEST_F(LawFile, TellsItsMistakesByLine) {
   write("bad.txt", "1ms\n 5\n");
   EXPECT_THAT(
-      read("{empirical: {file: bad.txt}}", QuantityKind::kDuration, folder_.string()).messages,
+      read_law_text("{empirical: {file: bad.txt}}", QuantityKind::kDuration, folder_.string())
+          .messages,
       HasSubstr("bad.txt:2:2: error: \"5\" has no unit"));
 }
 
 TEST_F(LawFile, StaysInsideTheScenarios) {
   std::filesystem::create_symlink(folder_.parent_path() / "outside.txt", folder_ / "link.txt");
   const auto told = [&](const std::string& name) {
-    return read("{empirical: {file: '" + name + "'}}", QuantityKind::kDuration, folder_.string())
+    return read_law_text(
+               "{empirical: {file: '" + name + "'}}", QuantityKind::kDuration, folder_.string())
         .messages;
   };
   EXPECT_THAT(told("../outside.txt"), HasSubstr("is outside the scenarios folder"));
@@ -131,7 +133,7 @@ struct LawCase {
 class LawMistake : public ::testing::TestWithParam<LawCase> {};
 
 TEST_P(LawMistake, IsExplained) {
-  const LawReading reading = read(GetParam().text);
+  const LawReading reading = read_law_text(GetParam().text);
   EXPECT_FALSE(reading.law);
   EXPECT_THAT(reading.messages, HasSubstr(GetParam().expected));
 }

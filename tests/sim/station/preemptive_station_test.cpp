@@ -8,7 +8,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::Pair;
 
-class PreemptiveStationTest : public testing::StationTest {
+class PreemptiveStationTest : public fixtures::StationTest {
  protected:
   PreemptiveStation& station(const PreemptiveStation::Options& options) {
     return *(station_ = std::make_unique<PreemptiveStation>(kernel_, "core", options));

@@ -9,7 +9,7 @@ using ::testing::ElementsAre;
 using ::testing::Pair;
 using Order = QueueStation::Order;
 
-class QueueStationTest : public testing::StationTest {
+class QueueStationTest : public fixtures::StationTest {
  protected:
   QueueStation& station(const QueueStation::Options& options) {
     return *(station_ = std::make_unique<QueueStation>(kernel_, "desk", options));

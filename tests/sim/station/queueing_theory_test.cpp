@@ -21,13 +21,13 @@ constexpr int kBatchCustomers = 2000;
 constexpr Duration kMeanWork = 1ms;
 
 /// A mean and half the width of its 99.9 % confidence interval.
-struct Estimate {
+struct SampledMean {
   double mean = 0;
   double half_width = 0;
 };
 
 /// By batch means; the first batch is the warm-up and left out.
-Estimate estimate(const std::vector<double>& values) {
+SampledMean estimate(const std::vector<double>& values) {
   std::vector<double> means;
   for (int batch = 1; batch <= kBatches; ++batch) {
     double sum = 0;
@@ -57,7 +57,7 @@ class Load {
         gap_(Law::exponential(to_nanoseconds(kMeanWork) / arrivals_per_work)),
         work_(std::move(work)) {}
 
-  Estimate run() {
+  SampledMean run() {
     group_.start(arrivals());
     kernel_.run();
     const Time now = kernel_.now();
@@ -93,13 +93,13 @@ class Load {
 };
 
 template <typename StationType>
-Estimate sojourn(const typename StationType::Options& options, double load, const Law& work) {
+SampledMean sojourn(const typename StationType::Options& options, double load, const Law& work) {
   Kernel kernel;
   StationType station(kernel, "station", options);
   return Load(kernel, station, load, work).run();
 }
 
-void expect_theory(const Estimate& found, double theory) {
+void expect_theory(const SampledMean& found, double theory) {
   EXPECT_NEAR(found.mean, theory, found.half_width);
   EXPECT_LT(found.half_width, 0.25 * theory) << "the interval is too wide to tell anything";
 }
@@ -139,8 +139,8 @@ TEST(QueueingTheory, ProcessorSharingByThreeServers) {
 // On the same arrivals and the same work. Shortest remaining first is optimal (Schrage 1968).
 TEST(QueueingTheory, ShortestRemainingFirstIsFasterInTheMean) {
   const Law work = Law::exponential(kMeanWork);
-  const Estimate first_come = sojourn<QueueStation>({}, 0.8, work);
-  const Estimate shortest = sojourn<PreemptiveStation>(
+  const SampledMean first_come = sojourn<QueueStation>({}, 0.8, work);
+  const SampledMean shortest = sojourn<PreemptiveStation>(
       {.order = PreemptiveStation::Order::kShortestRemainingFirst}, 0.8, work);
   EXPECT_LT(shortest.mean + shortest.half_width, first_come.mean - first_come.half_width);
 }

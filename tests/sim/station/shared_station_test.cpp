@@ -8,7 +8,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::Pair;
 
-class SharedStationTest : public testing::StationTest {
+class SharedStationTest : public fixtures::StationTest {
  protected:
   SharedStation& station(const SharedStation::Options& options) {
     return *(station_ = std::make_unique<SharedStation>(kernel_, "link", options));

@@ -12,7 +12,7 @@
 #include "sim/station/station.h"
 #include "tests/delay.h"
 
-namespace napkin::testing {
+namespace napkin::fixtures {
 
 /// How a visit ended, and when.
 struct Visit {
@@ -89,4 +89,4 @@ class StationTest : public ::testing::Test {
   std::map<std::string, std::unique_ptr<TaskGroup>> groups_;
 };
 
-}  // namespace napkin::testing
+}  // namespace napkin::fixtures

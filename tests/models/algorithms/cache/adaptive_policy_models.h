@@ -9,7 +9,7 @@
 
 // Models of the policies that remember evicted keys or have an admission rule. See policy_models.h
 // for the others.
-namespace napkin::algorithms::testing {
+namespace napkin::algorithms::fixtures {
 
 struct TwoQueueModel {
   std::size_t capacity;
@@ -265,4 +265,4 @@ struct WTinyLfuModel {
   [[nodiscard]] std::size_t size() const { return window.size() + probation.size() + safe.size(); }
 };
 
-}  // namespace napkin::algorithms::testing
+}  // namespace napkin::algorithms::fixtures

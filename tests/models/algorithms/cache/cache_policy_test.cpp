@@ -23,8 +23,8 @@
 namespace napkin::algorithms {
 namespace {
 
+using fixtures::RandomWords;
 using ::testing::ElementsAre;
-using testing::RandomWords;
 
 /// Checks that 100,000 skewed requests and invalidations, in phases, give exactly the same hits.
 template <class Model>
@@ -54,27 +54,27 @@ void expect_agreement(std::string_view name) {
 }
 
 TEST(CachePolicy, FifoAgreesWithItsModel) {
-  expect_agreement<testing::FifoModel>("fifo");
+  expect_agreement<fixtures::FifoModel>("fifo");
 }
 
 TEST(CachePolicy, LruAgreesWithItsModel) {
-  expect_agreement<testing::LruModel>("lru");
+  expect_agreement<fixtures::LruModel>("lru");
 }
 
 TEST(CachePolicy, ClockAgreesWithItsModel) {
-  expect_agreement<testing::ClockModel>("clock");
+  expect_agreement<fixtures::ClockModel>("clock");
 }
 
 TEST(CachePolicy, SieveAgreesWithItsModel) {
-  expect_agreement<testing::SieveModel>("sieve");
+  expect_agreement<fixtures::SieveModel>("sieve");
 }
 
 TEST(CachePolicy, LfuAgreesWithItsModel) {
-  expect_agreement<testing::LfuModel>("lfu");
+  expect_agreement<fixtures::LfuModel>("lfu");
 }
 
 TEST(CachePolicy, PerfectLfuAgreesWithItsModel) {
-  expect_agreement<testing::PerfectLfuModel>("perfect_lfu");
+  expect_agreement<fixtures::PerfectLfuModel>("perfect_lfu");
 }
 
 TEST(CachePolicy, PerfectLfuComesToHoldTheMostPopular) {
@@ -89,34 +89,34 @@ TEST(CachePolicy, PerfectLfuComesToHoldTheMostPopular) {
 }
 
 TEST(CachePolicy, SlruAgreesWithItsModel) {
-  expect_agreement<testing::SlruModel>("slru");
+  expect_agreement<fixtures::SlruModel>("slru");
 }
 
 TEST(CachePolicy, ArcAgreesWithItsModel) {
-  expect_agreement<testing::ArcModel>("arc");
+  expect_agreement<fixtures::ArcModel>("arc");
 }
 
 TEST(CachePolicy, S3FifoAgreesWithItsModel) {
-  expect_agreement<testing::S3FifoModel>("s3_fifo");
+  expect_agreement<fixtures::S3FifoModel>("s3_fifo");
 }
 
 TEST(CachePolicy, QdLpFifoAgreesWithItsModel) {
-  expect_agreement<testing::QdLpFifoModel>("qd_lp_fifo");
+  expect_agreement<fixtures::QdLpFifoModel>("qd_lp_fifo");
 }
 
 TEST(CachePolicy, LirsAgreesWithItsModel) {
-  expect_agreement<testing::LirsModel>("lirs");
+  expect_agreement<fixtures::LirsModel>("lirs");
 }
 
 // Below four objects, the model's shares round to zero, while our policy keeps at least one object.
 TEST(CachePolicy, TwoQueueAgreesWithItsModel) {
-  expect_agreement<testing::TwoQueueModel>("2q", 4);
-  expect_agreement<testing::TwoQueueModel>("2q", 40);
+  expect_agreement<fixtures::TwoQueueModel>("2q", 4);
+  expect_agreement<fixtures::TwoQueueModel>("2q", 40);
 }
 
 TEST(CachePolicy, WTinyLfuAgreesWithItsModel) {
-  expect_agreement<testing::WTinyLfuModel>("w_tiny_lfu");
-  expect_agreement<testing::WTinyLfuModel>("w_tiny_lfu", 120);
+  expect_agreement<fixtures::WTinyLfuModel>("w_tiny_lfu");
+  expect_agreement<fixtures::WTinyLfuModel>("w_tiny_lfu", 120);
 }
 
 std::vector<CacheKey> victims_of(CachePolicy& policy, const std::vector<CacheKey>& requests) {

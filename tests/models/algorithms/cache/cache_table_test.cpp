@@ -13,7 +13,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 TEST(CacheTable, FindsNothingWhenEmpty) {
   const CacheTable table;

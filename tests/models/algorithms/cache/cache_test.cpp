@@ -12,9 +12,9 @@
 namespace napkin::algorithms {
 namespace {
 
+using fixtures::RandomWords;
 using ::testing::ElementsAre;
 using ::testing::Pair;
-using testing::RandomWords;
 
 Cache<std::string> lru_of(std::uint64_t capacity) {
   return Cache<std::string>(make_cache_policy("lru", capacity));

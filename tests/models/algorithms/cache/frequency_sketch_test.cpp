@@ -10,7 +10,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 TEST(FrequencySketch, CountsToFifteen) {
   FrequencySketch sketch;

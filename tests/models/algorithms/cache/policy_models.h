@@ -9,7 +9,7 @@
 
 // Minimal models of the policies as their papers describe them, for objects of size 1. They use
 // linear search. The newest key is at the front of every list.
-namespace napkin::algorithms::testing {
+namespace napkin::algorithms::fixtures {
 
 using Key = std::uint64_t;
 
@@ -246,4 +246,4 @@ struct SlruModel {
   void erase(Key key) { take(probation, key) || take(safe, key); }
 };
 
-}  // namespace napkin::algorithms::testing
+}  // namespace napkin::algorithms::fixtures

@@ -19,9 +19,9 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::CsvRow;
+using fixtures::CsvRow;
+using fixtures::RandomWords;
 using ::testing::ElementsAre;
-using testing::RandomWords;
 
 /// 200,000 requests for 10,000 keys, skewed: key = floor(10000 u^3) + 1.
 std::vector<CacheKey> synthetic_trace() {
@@ -77,7 +77,7 @@ TEST(ReferenceTrace, IsTheOneTheReferenceWasMeasuredOn) {
 TEST(ReferenceTrace, EveryPolicyMissesAsOftenAsTheReference) {
   const std::vector<CacheKey> trace = synthetic_trace();
   std::size_t compared = 0;
-  for (const CsvRow& row : testing::read_reference_csv("cache_misses.csv")) {
+  for (const CsvRow& row : fixtures::read_reference_csv("cache_misses.csv")) {
     const std::uint64_t capacity = std::stoull(row.at(4));
     const auto policy = policy_of(row.at(3), capacity);
     ASSERT_TRUE(policy != nullptr || row.at(3) == "Belady") << row.at(3);

@@ -26,8 +26,7 @@ TEST(Geohash, FollowsThePublishedExamples) {
 }
 
 TEST(Geohash, GivesTheReferenceValues) {
-  const auto rows = napkin::algorithms::testing::rows_of(
-      napkin::algorithms::testing::read_reference_csv("hash_vectors.csv"), "geohash");
+  const auto rows = fixtures::rows_of(fixtures::read_reference_csv("hash_vectors.csv"), "geohash");
   ASSERT_EQ(rows.size(), 3U);
   for (const auto& row : rows) {
     const std::string& place = row.at(1);

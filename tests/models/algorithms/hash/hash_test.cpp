@@ -21,9 +21,9 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::CsvRow;
-using testing::read_reference_csv;
-using testing::rows_of;
+using fixtures::CsvRow;
+using fixtures::read_reference_csv;
+using fixtures::rows_of;
 
 std::vector<CsvRow> vectors_of(std::string_view function, std::size_t rows_min) {
   auto rows = rows_of(read_reference_csv("hash_vectors.csv"), function);

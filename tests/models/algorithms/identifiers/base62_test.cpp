@@ -17,9 +17,9 @@ TEST(Base62, WritesTheBooksExample) {
 }
 
 TEST(Base62, GivesTheReferenceValues) {
-  const auto rows = testing::rows_of(testing::read_reference_csv("hash_vectors.csv"), "base62");
+  const auto rows = fixtures::rows_of(fixtures::read_reference_csv("hash_vectors.csv"), "base62");
   ASSERT_EQ(rows.size(), 3U);
-  for (const testing::CsvRow& row : rows) {
+  for (const fixtures::CsvRow& row : rows) {
     EXPECT_EQ(to_base62(std::stoull(row.at(1))), row.at(3));
     EXPECT_EQ(from_base62(row.at(3)), std::stoull(row.at(1)));
   }

@@ -35,7 +35,8 @@ std::chrono::milliseconds milliseconds_after(const std::string& text, const std:
 }
 
 TEST(Snowflake, TakesTheReferenceIdApart) {
-  const auto rows = testing::rows_of(testing::read_reference_csv("hash_vectors.csv"), "snowflake");
+  const auto rows =
+      fixtures::rows_of(fixtures::read_reference_csv("hash_vectors.csv"), "snowflake");
   ASSERT_EQ(rows.size(), 1U);
   const std::string& expected = rows[0].at(3);
   const SnowflakeLayout layout;

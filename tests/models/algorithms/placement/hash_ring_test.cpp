@@ -15,7 +15,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 HashRing ring_of(std::uint32_t nodes, std::uint32_t virtual_nodes) {
   HashRing ring({.virtual_nodes = virtual_nodes});

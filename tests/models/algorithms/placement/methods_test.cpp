@@ -21,11 +21,11 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::CsvRow;
+using fixtures::CsvRow;
+using fixtures::RandomWords;
+using fixtures::read_reference_csv;
+using fixtures::rows_of;
 using ::testing::ElementsAre;
-using testing::RandomWords;
-using testing::read_reference_csv;
-using testing::rows_of;
 
 std::vector<CsvRow> vectors_of(std::string_view function) {
   return rows_of(read_reference_csv("hash_vectors.csv"), function);

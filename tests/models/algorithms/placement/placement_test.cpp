@@ -19,7 +19,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 std::unique_ptr<Placement> placement_of(std::string_view name, std::uint32_t nodes) {
   auto placement = make_placement(name, {.virtual_nodes = 200});

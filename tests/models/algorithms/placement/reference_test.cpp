@@ -21,7 +21,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 /// One of ten nodes joins or leaves.
 void change_members(Placement& placement, RandomWords& random, std::uint32_t weight_max) {

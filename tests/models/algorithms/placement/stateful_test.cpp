@@ -20,9 +20,9 @@
 namespace napkin::algorithms {
 namespace {
 
+using fixtures::RandomWords;
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
-using testing::RandomWords;
 
 TEST(RangeMap, SplitsAndMergesRangesOfAnyOrderedKey) {
   RangeMap<std::string> regions(NodeId{0});

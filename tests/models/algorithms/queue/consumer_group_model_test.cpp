@@ -17,7 +17,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 using Result = ConsumerGroup::Result;
 using Strategy = ConsumerGroup::Strategy;
 using Owners = std::map<TopicPartition, std::uint64_t>;

@@ -12,9 +12,9 @@
 namespace napkin::algorithms {
 namespace {
 
+using fixtures::RandomWords;
 using ::testing::Each;
 using ::testing::Ge;
-using testing::RandomWords;
 
 TEST(RoundRobinPartitioner, TakesPartitionsInTurnAndAdaptsToTheirNumber) {
   RoundRobinPartitioner partitioner;

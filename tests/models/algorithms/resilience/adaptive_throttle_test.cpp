@@ -15,7 +15,7 @@
 namespace napkin::algorithms {
 namespace {
 
-using testing::RandomWords;
+using fixtures::RandomWords;
 
 TEST(AdaptiveThrottle, LetsEverythingPassWhileTheServerAccepts) {
   AdaptiveThrottle throttle({});

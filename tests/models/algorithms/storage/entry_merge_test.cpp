@@ -17,7 +17,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
-std::string file_of(const std::vector<TableEntry>& entries) {
+std::string table_file(const std::vector<TableEntry>& entries) {
   SstableBuilder builder({.block_bytes = 30});
   for (const TableEntry& entry : entries) {
     builder.add({entry.key, entry.sequence, entry.value});
@@ -39,8 +39,8 @@ std::vector<TableEntry> entries_of(const std::vector<std::string>& files) {
 }
 
 TEST(MergeTables, KeepsTheNewestVersionOfEachKey) {
-  const Sstable old_table(file_of({{"a", 1, "old"}, {"b", 2, "only"}}));
-  const Sstable new_table(file_of({{"a", 3, "new"}, {"c", 4, "only"}}));
+  const Sstable old_table(table_file({{"a", 1, "old"}, {"b", 2, "only"}}));
+  const Sstable new_table(table_file({{"a", 3, "new"}, {"c", 4, "only"}}));
   EXPECT_THAT(
       entries_of(merge_tables({&old_table, &new_table}, {})),
       ElementsAre(
@@ -48,8 +48,8 @@ TEST(MergeTables, KeepsTheNewestVersionOfEachKey) {
 }
 
 TEST(MergeTables, DropsTombstonesOnlyWhenTold) {
-  const Sstable values(file_of({{"a", 1, "x"}, {"b", 1, "x"}}));
-  const Sstable deletions(file_of({{"a", 2, std::nullopt}}));
+  const Sstable values(table_file({{"a", 1, "x"}, {"b", 1, "x"}}));
+  const Sstable deletions(table_file({{"a", 2, std::nullopt}}));
   EXPECT_THAT(entries_of(merge_tables({&values, &deletions}, {})),
               ElementsAre(TableEntry{"a", 2, std::nullopt}, TableEntry{"b", 1, "x"}));
   EXPECT_THAT(entries_of(merge_tables({&values, &deletions}, {.drop_tombstones = true})),
@@ -57,10 +57,10 @@ TEST(MergeTables, DropsTombstonesOnlyWhenTold) {
 }
 
 TEST(MergeTables, OfNothingIsNothing) {
-  const Sstable empty(file_of({}));
+  const Sstable empty(table_file({}));
   EXPECT_THAT(merge_tables({}, {}), IsEmpty());
   EXPECT_THAT(merge_tables({&empty}, {}), IsEmpty());
-  const Sstable deletions(file_of({{"a", 2, std::nullopt}}));
+  const Sstable deletions(table_file({{"a", 2, std::nullopt}}));
   EXPECT_THAT(merge_tables({&deletions}, {.drop_tombstones = true}), IsEmpty());
 }
 
@@ -69,7 +69,7 @@ TEST(MergeTables, CutsTheOutputAtTheGivenSize) {
   for (char letter = 'a'; letter <= 'z'; ++letter) {
     entries.push_back({std::string(1, letter), 1, std::string(100, 'v')});
   }
-  const Sstable table(file_of(entries));
+  const Sstable table(table_file(entries));
   const auto files = merge_tables({&table}, {.table_bytes_max = 500});
   EXPECT_EQ(files.size(), 6U);
   EXPECT_EQ(entries_of(files), entries);
@@ -77,7 +77,7 @@ TEST(MergeTables, CutsTheOutputAtTheGivenSize) {
 
 TEST(SstableSource, StartsInTheMiddleAndCountsWhatItReads) {
   const Sstable table(
-      file_of({{"a", 1, "0123456789"}, {"b", 1, "0123456789"}, {"c", 1, "0123456789"}}));
+      table_file({{"a", 1, "0123456789"}, {"b", 1, "0123456789"}, {"c", 1, "0123456789"}}));
   ASSERT_EQ(table.blocks().size(), 2U);
   ReadCost cost;
   SstableSource source(table, "bb", &cost);
@@ -109,7 +109,7 @@ TEST(MergeTables, EqualsAMapThatTakesAllVersions) {
         sorted.push_back(entry);
         newest[key] = entry;
       }
-      tables.push_back(std::make_unique<Sstable>(file_of(sorted)));
+      tables.push_back(std::make_unique<Sstable>(table_file(sorted)));
       pointers.push_back(tables.back().get());
     }
     std::shuffle(pointers.begin(), pointers.end(), random);

@@ -111,9 +111,9 @@ TEST(QueueWithReplicas, ARepeatedMessageIsStoredOnce) {
 }
 
 /// A queue with a broker in each of two regions, 30 ms apart, and a worker in each.
-Outcome in_two_regions(const std::string& keys,
-                       const std::string& group,
-                       const std::string& timeline = "[]") {
+Outcome queue_in_two_regions(const std::string& keys,
+                             const std::string& group,
+                             const std::string& timeline = "[]") {
   return run(R"(
 regions: {east: {}, west: {}}
 links: [{between: [east, west], latency: 30ms}]
@@ -128,7 +128,7 @@ timeline: )" +
 }
 
 TEST(QueueWithReplicas, HasBrokersInSeveralRegions) {
-  const Outcome outcome = in_two_regions("partitions: 2", "");
+  const Outcome outcome = queue_in_two_regions("partitions: 2", "");
   // The partition of the key decides which region stores the message, and a worker there gets it.
   EXPECT_NEAR(outcome.min_ms("publish"), 0.5 + 0.1, 0.01);
   EXPECT_NEAR(outcome.max_ms("publish"), 2 * 30 + 0.1, 0.5);
@@ -152,7 +152,7 @@ TEST(QueueWithReplicas, LosesNoMessageWithARegion) {
   const std::string copies = "partitions: 2, replicas: 2, fail_over_after: 1s, control: provider";
   const std::string timeline = "[{at: 5s, kill: east, for: 5s}]";
   for (const std::string group : {"", ", group: {session_timeout: 1s, commit_every: 200ms}"}) {
-    const Outcome outcome = in_two_regions(copies, group, timeline);
+    const Outcome outcome = queue_in_two_regions(copies, group, timeline);
     EXPECT_EQ(outcome.value("lost(mail)"), 0);
     EXPECT_GT(outcome.completed("publish"), 1700);
     EXPECT_LT(outcome.value("mail[0]", "length") + outcome.value("mail[1]", "length"), 50);
