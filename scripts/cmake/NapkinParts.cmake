@@ -129,7 +129,7 @@ function(napkin_add_part name)
     napkin_add_objects(${name} ${part_HEADERS} ${hot})
     napkin_add_objects(${name}_cold cold ${cold})
     add_dependencies(${name} ${name}_cold)
-    target_sources(${name} INTERFACE $<TARGET_OBJECTS:${name}_cold>)
+    target_link_libraries(${name} INTERFACE $<TARGET_OBJECTS:${name}_cold>)  # linked after the hot objects
   else()
     napkin_add_objects(${name} cold ${cold})
   endif()

@@ -59,10 +59,11 @@ class Results(InFolder):
             self.assertIn("inside(desk)", verdicts)
 
     def test_value_with_two_names_is_compared_once(self):
-        stored = json.loads((SECOND / "result.json").read_text())["replications"][0]["values"]
+        release = HERE / "releases/26ca57c4"
+        stored = json.loads((release / "result.json").read_text())["replications"][0]["values"]
         names = {"inside(desk)", "value(desk.inside)"}
         self.assertLessEqual(names, {one["name"] for one in stored})
-        changes = json.loads(self.ends(0, "compare", SECOND, SECOND, "--json").stdout)["changes"]
+        changes = json.loads(self.ends(0, "compare", release, release, "--json").stdout)["changes"]
         self.assertEqual([change["name"] for change in changes if change["name"] in names], ["inside(desk)"])
 
     def test_new_result_has_one_name_for_a_value(self):

@@ -40,7 +40,8 @@ class Limits(unittest.TestCase):
                        "web": {"on": {"page": [{"wait": "200ms"}]}}}
             return str(result_of(scenario_with("sqs", changes))["fingerprint"])
 
-        self.assertEqual(fingerprint(500), fingerprint(10))
+        with self.assertRaisesRegex(AssertionError, "(?s)error: expected at most 10.*write 10"):
+            fingerprint(11)
         self.assertNotEqual(fingerprint(9), fingerprint(10))
 
     def test_a_long_download_is_no_silence(self) -> None:
