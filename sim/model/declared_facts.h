@@ -1,5 +1,5 @@
 // Reads a component along the declaration of its kind, and takes the keys that have a role. So the
-// facts include defaults, the values of a product, and keys under a former name.
+// facts include defaults, and the values of a product.
 #pragma once
 
 #include "sim/model/component_model.h"

@@ -1,7 +1,7 @@
 // A checked scenario as typed data.
 //
 // Planning, the advice, the bill, `graph`, `swarm` and the judge read this model and no YAML,
-// because a name in the text misses defaults, products and former names. The kinds declare the
+// because a name in the text misses defaults, products and short forms. The kinds declare the
 // facts: in their profiles, and as the roles of their keys. `Traffic`, `Durations` and the
 // forecasts add the arithmetic. The way back to a scenario is a `KeyChange` or a `Fault`.
 #pragma once

@@ -4,8 +4,6 @@
 #include <chrono>
 #include <optional>
 
-#include <fmt/format.h>
-
 #include "models/common/control/raft_server.h"
 #include "sim/base/quantity.h"
 #include "sim/random/law.h"
@@ -39,10 +37,8 @@ struct ElectionTiming {
       const Duration needed = Law::to_duration(2 * static_cast<double>(heartbeat_every->count()) /
                                                (1 - election_jitter));
       places.conflict(
-          fmt::format("expected a heartbeat_every of at most half of the shortest election "
-                      "timeout, found {} and {}",
-                      format_quantity(*heartbeat_every),
-                      format_quantity(shortest())),
+          "expected a heartbeat_every of at most half of the shortest election timeout, found " +
+              format_quantity(*heartbeat_every) + " and " + format_quantity(shortest()),
           {"heartbeat_every", std::chrono::floor<std::chrono::milliseconds>(shortest() / 2)},
           {"fail_over_after", std::chrono::ceil<std::chrono::milliseconds>(needed)});
     }
