@@ -97,6 +97,9 @@ class Explained(unittest.TestCase):
             usual = KINDS[kind][1]
             least = {key: value for key, value in usual.items() if key in ("to", "watch", "keep", "change", "origin")}
             variants = [usual, least] + [with_null(usual, path) for path in sorted(paths)]
+            # The product's other timers of a failover fit only its own fail_over_after.
+            timers = {key: None for key in ("heartbeat_every", "demote_after") if key in paths}
+            variants = [one | timers if one.get("fail_over_after", "") is None else one for one in variants]
             few = components_of(name, variants[:4])
             for place, scenario in {
                 "alone": {"components": {"web": WEB} | components_of(name, variants)},

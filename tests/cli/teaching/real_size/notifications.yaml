@@ -89,11 +89,11 @@
   hint: ""
   search: false
   change: {components: {api: {on: {notify: []}}}}
-- about: Flushes its queue once a second
+- about: Keeps new messages in the memory of its brokers for a second
   corrected: true
   round: power
   verdict: missed
   says: but not shown
   hint: ""
   search: false
-  change: {components: {outbox: {flush_every: 1s}}}
+  change: {components: {outbox: {flush_every: 1s, page_cache: false}}}

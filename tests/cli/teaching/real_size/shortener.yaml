@@ -29,7 +29,7 @@
 - about: The URL is cut to seven letters without a check
   round: answers
   verdict: missed
-  says: both got the name
+  says: Two URLs got the same code
   hint: part of the URL
   change:
     components:
@@ -112,7 +112,7 @@
   corrected: true
   round: answers
   verdict: missed
-  says: found nothing
+  says: did not open right after
   hint: ""
   search: false
   change: {components: {web: {on: {create: [{call: ids.next, as: code}, {return: ok, value: code}]}}}}
@@ -120,7 +120,7 @@
   corrected: true
   round: answers
   verdict: missed
-  says: both got the name
+  says: Two URLs got the same code
   hint: ""
   search: false
   change:
