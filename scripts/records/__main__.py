@@ -43,7 +43,7 @@ PARTS = {
     "availability": Part("the table of availability in docs/accuracy.md", availability.records, True),
     "verdicts": Part("the coverage of objectives in tests/coverage", coverage.of_objectives, True),
     "coverage": Part("the coverage of reported values in tests/coverage", coverage.of_values, True),
-    "answers": Part("tests/cli/verdicts/small_designs/answers.csv; its test allows a fifth more events", answers.records, True),
+    "answers": Part("the answers for small designs; their test allows a fifth more events", answers.records, True),
     "instructions": Part("tests/bench/instructions.csv; --check allows 5% more", instructions.records, True),
 }
 

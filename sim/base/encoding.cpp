@@ -6,6 +6,7 @@
 
 // Boost.Nowide needs only headers, while glibc's iconv loads modules that a static program lacks.
 // Damaged input becomes a surrogate, which is not UTF-8, so the readers report it.
+// NOLINTNEXTLINE(readability-identifier-naming): the name is that of Boost
 #define BOOST_NOWIDE_REPLACEMENT_CHARACTER 0xD800
 #include <boost/nowide/utf/convert.hpp>
 #include <fmt/format.h>
