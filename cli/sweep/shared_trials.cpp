@@ -29,13 +29,13 @@ auto fields_of(FailureCase& one) {
 }
 
 auto fields_of(Risk& one) {
-  auto& [a, b, c, d, e, f] = one;
-  return std::tie(a, b, c, d, e, f);
+  auto& [a, b, c, d, e, f, g, h, i] = one;
+  return std::tie(a, b, c, d, e, f, g, h, i);
 }
 
 auto fields_of(Notice& one) {
-  auto& [a, b, c, position, values, d, e, f] = one;
-  return std::tie(a, b, c, position.file, position.line, position.column, values, d, e, f);
+  auto& [a, b, c, position, values, d, e, f, g, h] = one;
+  return std::tie(a, b, c, position.file, position.line, position.column, values, d, e, f, g, h);
 }
 
 auto fields_of(planning::SearchEffort& one) {

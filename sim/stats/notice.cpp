@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 #include <fmt/args.h>
@@ -14,8 +15,18 @@ namespace napkin {
 
 namespace {
 
-/// The last four are all notes, and differ in where they are shown.
-enum class NoticeWeight : std::uint8_t { kInvalid, kDoubt, kFinding, kWarning, kNote, kBasis };
+enum class NoticeWeight : std::uint8_t {
+  kInvalid,
+  kGap,       ///< Known to be too hopeful. Without a risk, it could turn any objective.
+  kLaterGap,  ///< The same, but only in a command that makes further runs.
+  kMixed,     ///< A known gap if the notice has a risk, and else an unknown.
+  kUnknown,   ///< The answer rests on an input that napkin cannot know. It has no risk.
+  // The others are all notes, and differ in where they are shown.
+  kFinding,
+  kWarning,
+  kNote,
+  kBasis,
+};
 
 struct NoticeType {
   NoticeCode code;
@@ -34,34 +45,34 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kLaterOverload, "later_overload", NoticeWeight::kInvalid},
     {NoticeCode::kUnseenLump, "unseen_lump", NoticeWeight::kInvalid},
     {NoticeCode::kFailsAnyway, "fails_anyway", NoticeWeight::kFinding},
-    {NoticeCode::kScriptError, "script_error", NoticeWeight::kDoubt},
-    {NoticeCode::kScriptSlip, "script_slip", NoticeWeight::kDoubt},
-    {NoticeCode::kGuessedCall, "guessed_call", NoticeWeight::kDoubt},
-    {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},
-    {NoticeCode::kAssumedValue, "assumed_value", NoticeWeight::kDoubt},
-    {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kDoubt},
-    {NoticeCode::kTotalWorkers, "total_workers", NoticeWeight::kDoubt},
-    {NoticeCode::kDeadSockets, "dead_sockets", NoticeWeight::kDoubt},
-    {NoticeCode::kUnfilledCache, "unfilled_cache", NoticeWeight::kDoubt},
-    {NoticeCode::kFadingCache, "fading_cache", NoticeWeight::kDoubt},
-    {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kDoubt},
-    {NoticeCode::kWrongAnswers, "wrong_answers", NoticeWeight::kDoubt},
-    {NoticeCode::kLeak, "leak", NoticeWeight::kDoubt},
-    {NoticeCode::kNoSpace, "no_space", NoticeWeight::kDoubt},
-    {NoticeCode::kEvidence, "evidence", NoticeWeight::kDoubt},
-    {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kDoubt},
-    {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kDoubt},
-    {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kDoubt},
-    {NoticeCode::kTipping, "tipping", NoticeWeight::kDoubt},
-    {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kDoubt},
-    {NoticeCode::kFewMisses, "few_misses", NoticeWeight::kDoubt},
-    {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kDoubt},
-    {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kDoubt},
-    {NoticeCode::kLaterPhase, "later_phase", NoticeWeight::kDoubt},
-    {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kDoubt},
-    {NoticeCode::kGivenUp, "given_up", NoticeWeight::kDoubt},
-    {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kDoubt},
-    {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kDoubt},
+    {NoticeCode::kScriptError, "script_error", NoticeWeight::kUnknown},
+    {NoticeCode::kScriptSlip, "script_slip", NoticeWeight::kUnknown},
+    {NoticeCode::kGuessedCall, "guessed_call", NoticeWeight::kUnknown},
+    {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kGap},
+    {NoticeCode::kAssumedValue, "assumed_value", NoticeWeight::kGap},
+    {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kUnknown},
+    {NoticeCode::kTotalWorkers, "total_workers", NoticeWeight::kUnknown},
+    {NoticeCode::kDeadSockets, "dead_sockets", NoticeWeight::kMixed},
+    {NoticeCode::kUnfilledCache, "unfilled_cache", NoticeWeight::kUnknown},
+    {NoticeCode::kFadingCache, "fading_cache", NoticeWeight::kLaterGap},
+    {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kUnknown},
+    {NoticeCode::kWrongAnswers, "wrong_answers", NoticeWeight::kMixed},
+    {NoticeCode::kLeak, "leak", NoticeWeight::kLaterGap},
+    {NoticeCode::kNoSpace, "no_space", NoticeWeight::kMixed},
+    {NoticeCode::kEvidence, "evidence", NoticeWeight::kUnknown},
+    {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kUnknown},
+    {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kLaterGap},
+    {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kUnknown},
+    {NoticeCode::kTipping, "tipping", NoticeWeight::kLaterGap},
+    {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kMixed},
+    {NoticeCode::kFewMisses, "few_misses", NoticeWeight::kUnknown},
+    {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kMixed},
+    {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kLaterGap},
+    {NoticeCode::kLaterPhase, "later_phase", NoticeWeight::kLaterGap},
+    {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kMixed},
+    {NoticeCode::kGivenUp, "given_up", NoticeWeight::kMixed},
+    {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kUnknown},
+    {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kGap},
     {NoticeCode::kSlice, "slice", NoticeWeight::kFinding},
     {NoticeCode::kRuleOfRound, "rule_of_round", NoticeWeight::kFinding},
     {NoticeCode::kFixedValue, "fixed_value", NoticeWeight::kFinding},
@@ -80,8 +91,8 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kLooseBudget, "loose_budget", NoticeWeight::kFinding},
     {NoticeCode::kBusyOutsider, "busy_outsider", NoticeWeight::kFinding},
     {NoticeCode::kAdvice, "advice", NoticeWeight::kFinding},
-    {NoticeCode::kGap, "gap", NoticeWeight::kDoubt},
-    {NoticeCode::kProvider, "provider", NoticeWeight::kDoubt},
+    {NoticeCode::kGap, "gap", NoticeWeight::kGap},
+    {NoticeCode::kProvider, "provider", NoticeWeight::kUnknown},
     {NoticeCode::kFillingCache, "filling_cache", NoticeWeight::kFinding},
     {NoticeCode::kUnsettledCache, "unsettled_cache", NoticeWeight::kFinding},
     {NoticeCode::kStatedHits, "stated_hits", NoticeWeight::kFinding},
@@ -128,6 +139,16 @@ std::string_view to_string(NoticeCode code) {
   return type_of(code).name;
 }
 
+std::vector<NoticeCode> codes_of_gaps() {
+  std::vector<NoticeCode> codes;
+  for (const NoticeType& type : kNoticeTypes) {
+    if (type.weight >= NoticeWeight::kGap && type.weight <= NoticeWeight::kMixed) {
+      codes.push_back(type.code);
+    }
+  }
+  return codes;
+}
+
 Wording worded(std::string_view pattern, std::vector<NoticeValue> values) {
   fmt::dynamic_format_arg_store<fmt::format_context> named;
   for (const NoticeValue& one : values) {
@@ -146,11 +167,30 @@ Notice notice_of(NoticeCode code, std::string subject, Wording wording, SourcePo
           std::move(wording.values)};
 }
 
+Notice with_risk(Notice notice, Risk risk) {
+  notice.risk = std::move(risk);
+  return notice;
+}
+
 Consequence Notice::consequence() const {
   const NoticeWeight weight = weight_of(*this);
-  return weight == NoticeWeight::kInvalid ? Consequence::kInvalid
-         : weight == NoticeWeight::kDoubt ? Consequence::kDoubt
-                                          : Consequence::kNote;
+  return weight == NoticeWeight::kInvalid || withholds ? Consequence::kInvalid
+         : weight <= NoticeWeight::kUnknown            ? Consequence::kDoubt
+                                                       : Consequence::kNote;
+}
+
+bool Notice::is_gap() const {
+  const NoticeWeight weight = type_of(code).weight;
+  return weight == NoticeWeight::kGap || weight == NoticeWeight::kLaterGap ||
+         (weight == NoticeWeight::kMixed && risk.has_value());
+}
+
+bool Notice::awaits_further_runs() const {
+  return type_of(code).weight == NoticeWeight::kLaterGap;
+}
+
+std::string Notice::gap_name() const {
+  return risk && !risk->name.empty() ? risk->name : std::string(to_string(code));
 }
 
 bool Notice::is_prominent() const {
@@ -182,15 +222,20 @@ void Notices::add(Notice notice) {
   });
   if (known == all.end()) {
     all.push_back(std::move(notice));
-  } else if (known->is_harmless && !notice.is_harmless) {
+  } else if ((known->is_harmless && !notice.is_harmless) ||
+             (!known->withholds && notice.withholds)) {
     *known = std::move(notice);
   }
 }
 
 void Notices::add_gap(std::string subject, Wording wording, Risk risk) {
-  Notice notice = notice_of(NoticeCode::kGap, std::move(subject), std::move(wording));
-  notice.risk = std::move(risk);
-  add(std::move(notice));
+  add_gap(NoticeCode::kGap, std::move(subject), std::move(wording), std::move(risk));
+}
+
+void Notices::add_gap(
+    NoticeCode code, std::string subject, Wording wording, Risk risk, SourcePosition position) {
+  add(with_risk(notice_of(code, std::move(subject), std::move(wording), std::move(position)),
+                std::move(risk)));
 }
 
 void Notices::add(NoticeCode code, std::string subject, std::string text) {
@@ -206,7 +251,7 @@ void Notices::merge(const Notices& other) {
   for (const Notice& notice : other.all) {
     const auto is_same = [&notice](const Notice& one) {
       return one.code == notice.code && one.subject == notice.subject &&
-             one.position == notice.position;
+             one.position == notice.position && (one.withholds || !notice.withholds);
     };
     if (has_fixed_text(notice.code) || std::none_of(all.begin(), all.begin() + known, is_same)) {
       add(notice);
@@ -229,7 +274,12 @@ Notices Notices::only(NoticeCode code) const {
 }
 
 std::vector<Notice> Notices::ranked() const {
-  const auto rank = [](const Notice& one) { return std::pair(one.is_harmless, one.code); };
+  const auto rank = [](const Notice& one) {
+    return std::tuple(one.is_harmless,
+                      !one.withholds && weight_of(one) != NoticeWeight::kInvalid,
+                      !one.is_accepted,
+                      one.code);
+  };
   std::vector<Notice> remarks;
   for (const Notice& notice : all) {
     if (notice.is_remark()) {

@@ -20,13 +20,16 @@
 namespace napkin {
 
 enum class Consequence : std::uint8_t {
-  kInvalid,  ///< the run has not tested an objective, which is then not met
+  kInvalid,  ///< the run has not tested an objective, or a known gap could turn it
   kDoubt,    ///< a figure may be too hopeful; the verdict stays
   kNote,
 };
 
 [[nodiscard]] std::string_view to_string(Consequence consequence);
 [[nodiscard]] std::string_view to_string(NoticeCode code);
+
+/// The codes that always stand for a known gap, or can do so. `accept_gaps` takes their names.
+[[nodiscard]] std::vector<NoticeCode> codes_of_gaps();
 
 /// A fact of a notice. Code reads it by its name, and the sentence of the notice may show it.
 struct NoticeValue {
@@ -59,11 +62,22 @@ struct Notice {
   std::string text{};     ///< a sentence without its full stop
   SourcePosition position{};
   std::vector<NoticeValue> values{};  ///< empty if it has no facts besides its subject
-  std::optional<Risk> risk{};         ///< A limitation of a model has one.
+  std::optional<Risk> risk{};         ///< It makes the notice a known gap.
   bool is_harmless = false;  ///< The risk cannot change this answer, so the notice is only a note.
   std::string endangers{};   ///< The risk could turn this objective; it may be empty.
+  bool is_accepted = false;  ///< The scenario accepts this gap, which is then only a doubt.
+  bool withholds = false;    ///< Because of this gap, the answer cannot be "met".
 
   [[nodiscard]] Consequence consequence() const;
+
+  /// True if napkin knows that the result is too hopeful: it has a risk, or its code says so.
+  [[nodiscard]] bool is_gap() const;
+
+  /// True for a gap that only further runs could close. `run` makes none, so there it is a doubt.
+  [[nodiscard]] bool awaits_further_runs() const;
+
+  /// The name that accepts this gap.
+  [[nodiscard]] std::string gap_name() const;
 
   /// True if it may stand on a first screen: all but the notes that explain nothing in the run.
   [[nodiscard]] bool is_prominent() const;
@@ -88,6 +102,9 @@ struct Notice {
                                Wording wording,
                                SourcePosition position = {});
 
+/// The same notice as a known gap.
+[[nodiscard]] Notice with_risk(Notice notice, Risk risk);
+
 struct Notices {
   using Filter = std::function<bool(const Notice&)>;
 
@@ -100,6 +117,13 @@ struct Notices {
 
   /// Adds a limitation of a model that the run has reached.
   void add_gap(std::string subject, Wording wording, Risk risk);
+
+  /// Adds a known gap with another code.
+  void add_gap(NoticeCode code,
+               std::string subject,
+               Wording wording,
+               Risk risk,
+               SourcePosition position = {});
 
   /// Adds the notices of another run, except those that differ from a known one only in figures.
   void merge(const Notices& other);

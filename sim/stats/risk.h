@@ -1,4 +1,5 @@
-// What can be worse in a real system than in a run, because a model leaves something out.
+// The harm of a known gap: what can be worse in a real system than in a run, because napkin leaves
+// something out. docs/method.md says how it is weighed against an objective.
 #pragma once
 
 #include <string>
@@ -10,14 +11,20 @@ namespace napkin {
 struct Risk {
   static constexpr std::string_view kOutage = "outage";
   static constexpr std::string_view kLatency = "latency";
-  static constexpr std::string_view kCapacity = "capacity";
+  static constexpr std::string_view kCapacity = "capacity";  ///< all but the measures of wrong data
+  static constexpr std::string_view kAnything = "anything";
 
-  std::vector<std::string> worsens{};  ///< These are the three words above, or names of measures.
-  std::string effect{};                ///< This clause says what could happen.
+  /// These are the words above, names of measures such as "lost", or the texts of objectives.
+  std::vector<std::string> worsens{};
+  std::string effect{};     ///< This clause says what could happen.
   std::string component{};  ///< Only objectives that depend on it are at risk; empty means all.
-  double seconds = 0;       ///< An outage or a latency is longer by this time.
-  double times = 1;         ///< The failures or the latency grow by this factor.
-  double share = 1;         ///< An outage hits this share of the requests.
+  // Without seconds, times and amount, the size of the harm is unknown, so no margin is enough.
+  double seconds = 0;    ///< An outage or a latency is longer by this time.
+  double times = 1;      ///< The failures, the latency or a named measure grow by this factor.
+  double share = 1;      ///< An outage hits this share of the requests.
+  double amount = 0;     ///< A named measure is worse by this much, in its own unit.
+  std::string remedy{};  ///< The edit or the fact that would decide, as an imperative clause.
+  std::string name{};    ///< It accepts a limitation of a model; other gaps go by their code.
 
   friend bool operator==(const Risk&, const Risk&) = default;
 };
