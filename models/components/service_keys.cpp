@@ -88,7 +88,7 @@ void declare(Declaration<Service::Options>& keys) {
   keys.map_of("settings", &Service::Options::settings, setting_value())
       .help(
           "values that steps read by their names, such as canary: 5%; a timeline or a controller "
-          "may change them");
+          "may change them, and requests in progress see the change");
   keys.map_of("on", &Service::Options::on, values::list_of(values::object<Step>()))
       .at_least(1)
       .required()

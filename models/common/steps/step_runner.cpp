@@ -20,8 +20,8 @@ using Kind = StepAction::Kind;
 Task<Reply> StepRunner::run(const Request& request, Packet& packet) {
   StepFrame frame{.request = request, .packet = packet};
   frame.variables.resize(program_.variables);
-  std::ranges::transform(program_.settings, frame.variables.begin(), [](double number) {
-    return StepValue{.number = number, .whole = to_whole(number)};
+  std::ranges::transform(program_.settings, frame.variables.begin(), [](const double& setting) {
+    return StepValue{.setting = &setting};
   });
   frame.replies.resize(program_.replies);
   Status status = co_await run_actions(program_.actions, frame, request.deadline);

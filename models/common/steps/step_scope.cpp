@@ -126,8 +126,10 @@ double number_at(const StepSlot& slot, const StepFrame& frame, Time now) {
   switch (slot.place) {
     case Place::kNow:
       return static_cast<double>(now.count());
-    case Place::kVariable:
-      return frame.variables[slot.index].number;
+    case Place::kVariable: {
+      const StepValue& variable = frame.variables[slot.index];
+      return variable.setting == nullptr ? variable.number : *variable.setting;
+    }
     case Place::kKey:
     case Place::kUser:
     case Place::kValue:
@@ -154,8 +156,10 @@ std::uint64_t whole_at(const StepSlot& slot, const StepFrame& frame, Time now) {
       return frame.request.bytes;
     case Place::kNow:
       return to_whole(number_at(slot, frame, now));
-    case Place::kVariable:
-      return frame.variables[slot.index].whole;
+    case Place::kVariable: {
+      const StepValue& variable = frame.variables[slot.index];
+      return variable.setting == nullptr ? variable.whole : to_whole(*variable.setting);
+    }
     case Place::kReply:
     case Place::kReplyValue:
       return frame.replies[slot.index].value;

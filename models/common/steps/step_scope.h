@@ -16,6 +16,8 @@ namespace napkin::components {
 struct StepValue {
   double number = 0;        ///< in base units
   std::uint64_t whole = 0;  ///< rounded down
+  /// The variable of a setting follows it, until a step of the request sets the variable.
+  const double* setting = nullptr;
 
   [[nodiscard]] static StepValue of(std::uint64_t whole) {
     return {.number = static_cast<double>(whole), .whole = whole};
