@@ -123,17 +123,19 @@ KeyBatch KeyFeed::next_batch(const structures::Movable& data,
     return std::move(*large);
   }
   const auto add = [&](std::uint64_t key) {
-    if (map.current->owner(key) == flow.from && map.next->owner(key) == flow.to &&
-        flow.from != flow.to) {
+    if (map.current->owner(key) != flow.from || map.next->owner(key) != flow.to) {
+      return;
+    }
+    batch.rows += 1;
+    if (flow.from != flow.to) {  // a rewritten row costs the same, but its shard has the data
       batch.data.push_back({key, data.data_of(key)});
     }
   };
-  const auto keys_max = static_cast<std::size_t>(most);
+  const double keys_max = std::floor(most);
   if (progress.next_key) {
     batch.first_key = progress.next_key;
   }
-  for (std::size_t looked = 0;
-       progress.next_key && looked < kKeysMax && batch.data.size() < keys_max;
+  for (std::size_t looked = 0; progress.next_key && looked < kKeysMax && batch.rows < keys_max;
        ++looked) {
     const std::optional<std::uint64_t> key = data.next_key(*progress.next_key);
     if (key) {
@@ -141,12 +143,11 @@ KeyBatch KeyFeed::next_batch(const structures::Movable& data,
     }
     progress.next_key = key && *key < kLastKey ? std::optional(*key + 1) : std::nullopt;
   }
-  while (!batch.first_key && progress.changes < changes_.size() && batch.data.size() < keys_max) {
+  while (!batch.first_key && progress.changes < changes_.size() && batch.rows < keys_max) {
     add(changes_[progress.changes++]);
   }
   batch.is_complete = !progress.next_key && progress.changes == changes_.size() &&
                       first_bytes(map, flow, progress.rows) >= first_bytes(map, flow, HUGE_VAL);
-  batch.rows = static_cast<double>(batch.data.size());
   batch.paid = std::min(room.paid, batch.rows);
   batch.progress = progress;
   return batch;

@@ -28,10 +28,12 @@ std::uint64_t KeyMover::digest_of(const KeyFlow& flow) {
   if (!digests_ || digests_->job != job || digests_->applied != member_.log().applied) {
     digests_ = Digests{.job = job, .applied = member_.log().applied};
     const auto& rows = dynamic_cast<const structures::Digested&>(data);
-    for (std::optional<std::uint64_t> key = data.next_key(0); key; key = key_after(data, *key)) {
-      if (map().moves(*key)) {
-        digests_->sums[{map().current->owner(*key), map().next->owner(*key)}] +=
-            algorithms::mix64(*key, rows.digest_of(*key));
+    std::optional<std::uint64_t> key = map().next == nullptr ? std::nullopt : data.next_key(0);
+    for (; key; key = key_after(data, *key)) {
+      // A row that its shard rewrites has only one copy in the simulation.
+      if (const std::pair owners{map().current->owner(*key), map().next->owner(*key)};
+          owners.first != owners.second) {
+        digests_->sums[owners] += algorithms::mix64(*key, rows.digest_of(*key));
       }
     }
   }

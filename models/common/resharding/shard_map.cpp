@@ -57,10 +57,11 @@ std::vector<KeyFlow> flows_of(const MovePlan& plan,
   for (const KeyFlow& flow : flows) {
     kept -= flow.share;
   }
-  const std::size_t keepers =
-      plan.rewrites && kept > 0 ? std::min(before.members(), after.members()) : 0;
+  const std::size_t keepers = kept > 0 ? std::min(before.members(), after.members()) : 0;
   for (std::size_t shard = 0; shard < keepers; ++shard) {
-    flows.push_back({shard, shard, kept / static_cast<double>(keepers)});
+    if (plan.takes(shard, shard)) {
+      flows.push_back({shard, shard, kept / static_cast<double>(keepers)});
+    }
   }
   return flows;
 }

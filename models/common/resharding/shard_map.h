@@ -51,6 +51,12 @@ struct MovePlan {
   std::optional<std::int64_t> batch{};  ///< rows after which the copy lets requests pass
 
   [[nodiscard]] double rate() const;
+
+  /// True if a row with these two owners takes part in the move. The copy, its catch-up and the
+  /// cut-over all follow this rule.
+  [[nodiscard]] bool takes(std::size_t from, std::size_t to) const {
+    return from != to || rewrites;
+  }
 };
 
 /// Keys that move from one shard to another, as a share of all keys.
@@ -82,9 +88,9 @@ struct ShardMap {
   explicit ShardMap(std::shared_ptr<const KeyPlacement> placement)
       : current(std::move(placement)) {}
 
-  /// True if the two placements disagree about the key.
+  /// True if the key takes part in the present move, see MovePlan::takes.
   [[nodiscard]] bool moves(std::uint64_t key) const {
-    return next != nullptr && current->owner(key) != next->owner(key);
+    return next != nullptr && plan.takes(current->owner(key), next->owner(key));
   }
 
   /// True if no shard accepts writes of the key, until its next one has all changes.

@@ -30,10 +30,8 @@ struct MovePlanner {
         flows_of(plan, before, before.resized(static_cast<std::size_t>(order.shards)));
     plan.top_rate = top_rate_of(plan, flows);
     double share = 0;
-    double leaving = 0;
     for (const KeyFlow& flow : flows) {
       share += plan.splits ? 0 : flow.share;
-      leaving += plan.splits || flow.from == flow.to ? 0 : flow.share;
     }
     const double rate = std::min(plan.rate(), static_cast<double>(shards) * copies.top_rate());
     const auto steps = static_cast<double>(plan.reads.size());
@@ -50,7 +48,7 @@ struct MovePlanner {
                                  .least = plan.least,
                                  .discovery = plan.discovery,
                                  .top_rate = plan.top_rate},
-                                leaving * bytes / rows / rate);
+                                share * bytes / rows / rate);
   }
 
   std::optional<PlannedMove> operator()(const MoveCause& cause, MovedSizes sizes) const {
