@@ -52,7 +52,6 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kAssumedValue, "assumed_value", NoticeWeight::kGap},
     {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kUnknown},
     {NoticeCode::kTotalWorkers, "total_workers", NoticeWeight::kUnknown},
-    {NoticeCode::kDeadSockets, "dead_sockets", NoticeWeight::kMixed},
     {NoticeCode::kUnfilledCache, "unfilled_cache", NoticeWeight::kUnknown},
     {NoticeCode::kFadingCache, "fading_cache", NoticeWeight::kLaterGap},
     {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kUnknown},

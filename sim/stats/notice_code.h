@@ -23,7 +23,6 @@ enum class NoticeCode : std::uint8_t {
   kAssumedValue,
   kMissingRecipients,
   kTotalWorkers,
-  kDeadSockets,
   kUnfilledCache,
   kFadingCache,
   kConstantKey,
