@@ -343,6 +343,7 @@ void Host::use_card() {
 void Host::worsen(LinkOptions& line) const {
   for (const CardFaults* const faults : card_faults_) {
     line.loss = 1 - (1 - line.loss) * (1 - faults->loss);
+    line.packet_loss = 1 - (1 - line.packet_loss) * (1 - faults->packet_loss);
     line.duplicate = std::max(line.duplicate, faults->duplicate);
     if (faults->reorder > line.reorder) {
       line.reorder = faults->reorder;

@@ -41,6 +41,7 @@ struct CardFaults {
   double reorder = 0;    ///< probability that a message is held up and overtaken, 0..1
   Duration reorder_delay = 10ms;
   double bandwidth_bps = 0;  ///< the remaining bandwidth; 0: unchanged
+  double packet_loss = 0;    ///< probability that TCP must send a packet again, 0..1
 };
 
 /// Callbacks for components that keep state on a host.
@@ -77,6 +78,7 @@ class alignas(64) Host {
     double cpu_limit = 0;               ///< cores that it may use on average; 0: no limit
     Duration cpu_period = 100ms;        ///< of that average
     bool receives_freely = false;       ///< its card limits only what it sends
+    bool has_separate_users = false;    ///< each has its own breakers, budgets and throttles
   };
 
   Host(Region& region, Options options);

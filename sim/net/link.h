@@ -18,9 +18,10 @@ struct LinkOptions {
   double duplicate = 0;           ///< probability that a message arrives twice, 0..1
   double reorder = 0;             ///< probability that a message is held up and overtaken, 0..1
   Duration reorder_delay = 10ms;  ///< for how long
+  double packet_loss = 0;         ///< probability that TCP must send a packet again, 0..1
 
-  /// Whether every message arrives exactly once.
-  [[nodiscard]] bool is_faultless() const { return loss <= 0 && duplicate <= 0 && reorder <= 0; }
+  /// Whether every message arrives exactly once, and nothing holds it up.
+  [[nodiscard]] bool is_faultless() const { return loss + duplicate + reorder + packet_loss <= 0; }
 
   static LinkOptions same_host();
   static LinkOptions same_zone();

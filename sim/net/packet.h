@@ -187,9 +187,15 @@ class Packet final : public Event, public TaskObserver<Reply> {
     return stage_ == Stage::kRequest && to_.target != nullptr && to_.target->connects_first();
   }
 
-  /// Adds the round trip of a new connection to the `latency` of the request. False if the client
-  /// gives up before; the packet then returns as refused.
-  [[nodiscard]] bool connect(Region& here, Duration& latency);
+  /// Adds the round trip of a new connection, and its `stall`, to the `latency` of the request.
+  /// False if the client gives up before; the packet then returns as refused.
+  [[nodiscard]] bool connect(Region& here, Duration& latency, Duration stall = {});
+
+  /// Connects if it must, and adds the time that lost packets cost. False if the sender gives up;
+  /// the packet has then ended, or returns as refused.
+  [[nodiscard]] bool retransmit(
+      Host& from, Host* to, double packet_loss, Time& departure, Duration& latency);
+  void get_lost_between(Host& from, Host* to, bool is_blocked);
 
   /// The same within a region, on a link without faults.
   void transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t bytes);

@@ -89,8 +89,8 @@ void Packet::miss_server(Region& here, bool was_lost) {
   }
 }
 
-bool Packet::connect(Region& here, Duration& latency) {
-  const Duration round_trip = add_saturating(latency, latency);
+bool Packet::connect(Region& here, Duration& latency, Duration stall) {
+  const Duration round_trip = add_saturating(add_saturating(latency, latency), stall);
   const Duration limit = to_.target->patience().connect;
   if (round_trip > limit) {
     --here.messages().sent;  // the request never leaves

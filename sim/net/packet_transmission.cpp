@@ -6,6 +6,7 @@
 #include "sim/net/late_replies.h"
 #include "sim/net/model_path.h"
 #include "sim/net/packet.h"
+#include "sim/net/retransmission.h"
 #include "sim/net/user_links.h"
 #include "sim/net/world.h"
 
@@ -68,14 +69,6 @@ void count_transfer(Host& from, const Host* to, bool is_same_region, std::uint32
   } else if (to != nullptr && from.zone() != to->zone() &&
              is_paid_between(from.party(), receiver, from.owner() == to->owner())) {
     from.transfers().to_zones += bytes;
-  }
-}
-
-/// A host of another region is not visible here.
-void count_missed(Host& from, Host* to) {
-  from.count_missed();
-  if (to != nullptr && &to->region() == &from.region()) {
-    to->count_missed();
   }
 }
 
@@ -230,6 +223,42 @@ inline void Packet::deliver(Region& region, Time arrival) {
   }
 }
 
+/// A host of another region is not visible here.
+void Packet::get_lost_between(Host& from, Host* to, bool is_blocked) {
+  Region& here = from.region();
+  ++(is_blocked ? here.messages().blocked : here.messages().lost);
+  from.count_missed();
+  if (to != nullptr && &to->region() == &here) {
+    to->count_missed();
+  }
+  get_lost(here, is_blocked);
+}
+
+bool Packet::retransmit(
+    Host& from, Host* to, double packet_loss, Time& departure, Duration& latency) {
+  RandomStream& random = from.network_random();
+  const LossyWay way{.packet_loss = packet_loss, .round_trip = add_saturating(latency, latency)};
+  std::optional<Duration> handshake = Duration::zero();
+  if (connects_first()) {
+    handshake = draw_handshake_stall(way, random);
+    if (!connect(from.region(), latency, handshake.value_or(kHandshakeGivesUp))) {
+      return false;
+    }
+  }
+  const std::uint32_t bytes =
+      stage_ == Stage::kRequest ? request_.bytes : kHeaderBytes + reply_.bytes;
+  const std::optional<Retransmission> cost = draw_retransmission(way, bytes, random);
+  if (!handshake || !cost) {
+    get_lost_between(from, to, false);
+    return false;
+  }
+  // The slower of the bandwidth and the losses decides how long the bytes flow.
+  departure = add_saturating(departure, std::max(cost->flow - flowed_, Duration::zero()));
+  flowed_ = std::max(flowed_, cost->flow);
+  latency = add_saturating(latency, cost->stall);
+  return true;
+}
+
 void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes) {
   Region& here = from.region();
   if (stays_on_device(from, to)) [[unlikely]] {
@@ -263,9 +292,7 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   const std::uint64_t blocks = line != nullptr ? line->blocks : from.blocks_from & to->blocks_to;
   const bool is_blocked = blocks != 0 && &from != to;  // a host on both sides still reaches itself
   if (is_blocked || (link.loss > 0 && random.chance(link.loss))) {
-    ++(is_blocked ? here.messages().blocked : here.messages().lost);
-    count_missed(from, to);
-    get_lost(here, is_blocked);
+    get_lost_between(from, to, is_blocked);
     return;
   }
   const Time now = here.kernel().now();
@@ -283,7 +310,8 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
     departure = line->transmitter.depart(departure, bytes, link.bandwidth_bps);
     latency = latency < line->latency_min ? line->latency_min : latency;
   }
-  if (connects_first() && !connect(here, latency)) {
+  if (link.packet_loss > 0 ? !retransmit(from, to, link.packet_loss, departure, latency)
+                           : connects_first() && !connect(here, latency)) {
     return;
   }
   if (link.reorder > 0 && random.chance(link.reorder)) {

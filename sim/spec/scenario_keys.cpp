@@ -83,7 +83,10 @@ void declare(Declaration<LineKeys>& keys) {
   keys.bandwidth("bandwidth", &LineKeys::bandwidth)
       .more_than("0bps")
       .help("bandwidth of a line between regions; by default unlimited");
-  keys.ratio("loss", &LineKeys::loss).otherwise("0%").help("share of messages that are lost");
+  keys.ratio("loss", &LineKeys::loss).otherwise("0%").help("share of messages that never arrive");
+  keys.ratio("packet_loss", &LineKeys::packet_loss)
+      .otherwise("0%")
+      .help("share of packets that are lost; TCP sends them again, which delays their messages");
   keys.ratio("duplicate", &LineKeys::duplicate)
       .otherwise("0%")
       .help("share of requests that arrive twice");

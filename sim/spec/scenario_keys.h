@@ -23,6 +23,7 @@ struct LineKeys {
   std::optional<Law> latency;
   std::optional<double> bandwidth;
   double loss = 0;
+  double packet_loss = 0;
   double duplicate = 0;
   double reorder = 0;
   Duration reorder_delay{0};

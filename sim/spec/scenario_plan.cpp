@@ -123,6 +123,7 @@ LinkOptions line_options(const LineKeys& keys, LinkOptions defaults) {
     defaults.bandwidth_bps = *keys.bandwidth;
   }
   defaults.loss = keys.loss;
+  defaults.packet_loss = keys.packet_loss;
   defaults.duplicate = keys.duplicate;
   defaults.reorder = keys.reorder;
   defaults.reorder_delay = keys.reorder_delay;

@@ -15,6 +15,7 @@ struct Degrade final : TimelineVerb {
   std::optional<Law> latency;
   std::optional<double> bandwidth;
   std::optional<double> loss;
+  std::optional<double> packet_loss;
   std::optional<double> duplicate;
   std::optional<double> reorder;
   std::optional<Duration> reorder_delay;
@@ -31,8 +32,8 @@ struct Degrade final : TimelineVerb {
   [[nodiscard]] CardFaults card_faults() const;
 
   [[nodiscard]] bool is_empty() const {
-    return !latency && !bandwidth &&
-           loss.value_or(0) + duplicate.value_or(0) + reorder.value_or(0) == 0;
+    const double lost = loss.value_or(0) + packet_loss.value_or(0);
+    return !latency && !bandwidth && lost + duplicate.value_or(0) + reorder.value_or(0) == 0;
   }
 };
 
@@ -134,6 +135,7 @@ LinkOptions Degrade::over(LinkOptions line) const {
   line.latency = latency.value_or(line.latency);
   line.bandwidth_bps = bandwidth.value_or(line.bandwidth_bps);
   line.loss = loss.value_or(line.loss);
+  line.packet_loss = packet_loss.value_or(line.packet_loss);
   line.duplicate = duplicate.value_or(line.duplicate);
   line.reorder = reorder.value_or(line.reorder);
   line.reorder_delay = reorder_delay.value_or(line.reorder_delay);
@@ -143,6 +145,7 @@ LinkOptions Degrade::over(LinkOptions line) const {
 CardFaults Degrade::card_faults() const {
   CardFaults faults;
   faults.loss = loss.value_or(0);
+  faults.packet_loss = packet_loss.value_or(0);
   faults.duplicate = duplicate.value_or(0);
   faults.reorder = reorder.value_or(0);
   faults.reorder_delay = reorder_delay.value_or(faults.reorder_delay);
@@ -160,7 +163,9 @@ void declare(Declaration<Degrade>& keys) {
   keys.bandwidth("bandwidth", &Degrade::bandwidth)
       .more_than("0bps")
       .help("bandwidth of the line or the network card");
-  keys.ratio("loss", &Degrade::loss).help("share of messages that are lost");
+  keys.ratio("loss", &Degrade::loss).help("share of messages that never arrive");
+  keys.ratio("packet_loss", &Degrade::packet_loss)
+      .help("share of packets that are lost; TCP sends them again, which delays their messages");
   keys.ratio("duplicate", &Degrade::duplicate).help("share of requests that arrive twice");
   keys.ratio("reorder", &Degrade::reorder)
       .help("share of messages that are delayed and arrive out of order");
@@ -170,10 +175,12 @@ void declare(Declaration<Degrade>& keys) {
       .otherwise("false")
       .help("only messages from the first side to the second");
   keys.check([](const Degrade& given, const KeyPlaces& places) {
-    if (!given.latency && !given.bandwidth && !given.loss && !given.duplicate && !given.reorder) {
+    if (!given.latency && !given.bandwidth && !given.loss && !given.packet_loss &&
+        !given.duplicate && !given.reorder) {
       places.error("degrade",
                    "the change is missing",
-                   "add one of loss, duplicate, reorder, bandwidth, latency, such as loss: 2%");
+                   "add one of loss, packet_loss, duplicate, reorder, bandwidth, latency, such as "
+                   "loss: 2%");
     }
   });
 }
