@@ -40,6 +40,12 @@ bool has_windows(const RateLimiter::Options& options) {
   return options.in_batches || policies::traits_of_limiter(options.algorithm).has_windows();
 }
 
+/// The timer of a real refill has started at an arbitrary time. Windows follow the clock, and a
+/// long interval is a quota that begins with the run.
+bool has_drawn_refill(const RateLimiter::Options& options) {
+  return options.in_batches && options.per <= kShortWindow;
+}
+
 /// The time in which the rate earns the requests that may pass at once.
 Duration saving_time(const RateLimiter::Options& options) {
   const algorithms::LimiterTraits traits = policies::traits_of_limiter(options.algorithm);
@@ -144,6 +150,7 @@ Profile RateLimiter::profile(const Options& options) {
                               .saves_for = saving_time(options),
                               .quota = options.limit});
   }
+  profile.drawn_phase = has_drawn_refill(options) ? "refill" : "";
   profile.settings.push_back({"limit", QuantityKind::kCount});
   for (const CallReference& call : options.to) {
     profile.operations.push_back(
@@ -220,7 +227,19 @@ void RateLimiter::start_afresh() {
   limiter_.reset();
   maker_ = std::make_unique<policies::LimiterMaker>(options_.algorithm,
                                                     random("script").next() + crashes_);
-  limiter_ = make(options_, *maker_);
+  limiter_ = make_with_phase();
+}
+
+/// The first interval of a bucket begins with its first use.
+std::unique_ptr<algorithms::Limiter> RateLimiter::make_with_phase() {
+  std::unique_ptr<algorithms::Limiter> made = make(options_, *maker_);
+  if (has_drawn_refill(options_)) {
+    const Duration phase{static_cast<std::int64_t>(
+        random("refill").below(static_cast<std::uint64_t>(options_.per.count())))};
+    const Time now = kernel().now() + skipped_;
+    static_cast<void>(made->remaining(now - (now + phase) % options_.per));
+  }
+  return made;
 }
 
 RateLimiter::~RateLimiter() = default;
@@ -289,7 +308,7 @@ std::optional<double> RateLimiter::set(std::string_view key, double value) {
     return static_cast<double>(before);
   }
   const Time now = kernel().now() + skipped_;
-  const std::unique_ptr<algorithms::Limiter> old = std::exchange(limiter_, make(options_, *maker_));
+  const std::unique_ptr<algorithms::Limiter> old = std::exchange(limiter_, make_with_phase());
   const std::int64_t left = old->remaining(now);
   const bool has_tokens = shape_ == Shape::kTokens;
   const std::int64_t used = (has_tokens ? limiter_->limit() : old->limit()) - left;

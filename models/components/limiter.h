@@ -55,6 +55,7 @@ class RateLimiter final : public Component {
   class Gate;
 
   void start_afresh();
+  [[nodiscard]] std::unique_ptr<algorithms::Limiter> make_with_phase();
   [[nodiscard]] bool admit(const Request& request, Time now, Duration& delay);
   [[nodiscard]] Int128 busy_ns() const;
   [[nodiscard]] bool has_stock() const;

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 
+#include "sim/net/region.h"
+
 namespace napkin {
 
 CpuQuota::CpuQuota(Host& host)
     : host_(host),
       cores_(host.options().cpu_limit),
       period_(host.options().cpu_period),
+      phase_(static_cast<std::int64_t>(RandomStream(host.region().seed(), host.name(), "cpu period")
+                                           .below(static_cast<std::uint64_t>(period_.count())))),
       quota_(Law::to_duration(cores_ * static_cast<double>(period_.count()))),
       timer_(host.kernel()) {
   host.cores().add_listener(*this);
@@ -37,7 +41,7 @@ void CpuQuota::expect_end() {
     return;
   }
   if (booked_ >= period_end_) {
-    period_end_ = booked_ - booked_ % period_ + period_;
+    period_end_ = booked_ - (booked_ + phase_) % period_ + period_;
     used_ = Duration::zero();
     ++periods_;
   }

@@ -11,7 +11,8 @@
 
 namespace napkin {
 
-/// Stops the cores of a host while its quota is used. Periods begin at multiples of their length.
+/// Stops the cores of a host while its quota is used. The seed draws when its periods begin,
+/// because a real container has started at an arbitrary time.
 class CpuQuota final : public HostResource, private BusyListener {
  public:
   static constexpr const char* kName = "cpu_limit";
@@ -30,6 +31,7 @@ class CpuQuota final : public HostResource, private BusyListener {
   Host& host_;
   double cores_;  // the limit
   Duration period_;
+  Duration phase_;  // the part of a period that has passed when the run begins
   Duration quota_;
   Timer timer_;
   std::int64_t working_ = 0;  // cores

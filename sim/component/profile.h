@@ -274,6 +274,7 @@ struct Profile {
     bool states_new_keys = false;   ///< the scenario says how many keys are new, which may be none
     Law gaps{};  ///< between two requests, or in a closed loop after a reply; 0 unless it is
                  ///< written
+    bool has_even_arrivals = false;  ///< together with the other sources of its component
   };
 
   /// The items of the price list that a provider charges.
@@ -304,6 +305,10 @@ struct Profile {
   std::int64_t shards = 0;  ///< that a call to all shards reaches; 0: it takes no such call
   /// Each user stays with one of the components that it calls.
   bool spreads_users = false;
+  /// So many users have their own breakers and retry budgets, unless a scope says otherwise.
+  std::int64_t separate_users = 0;
+  /// What acts in periods whose beginning the seed draws: "cpu_limit". Empty if nothing does.
+  std::string drawn_phase{};
   /// Requests fill the instances one after the other, and an idle instance ends.
   bool starts_on_demand = false;
   /// All resources besides the cores and those of single calls. Forecasts, objectives and the model

@@ -123,6 +123,7 @@ Profile HostKeys::profile() const {
   }
   if (cpu_limit) {
     profile.servers.front().discipline = Profile::Discipline::kOther;
+    profile.drawn_phase = CpuQuota::kName;
     profile.limits.push_back(
         {.name = CpuQuota::kName, .size = *cpu_limit, .use = Use::kWork, .key = "cpu_limit"});
   }
