@@ -9,18 +9,9 @@ namespace napkin::components {
 
 namespace {
 
-Value<PushService::Users> push_users_value() {
-  const Value<std::int64_t> plain = values::count<std::int64_t>();
-  return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
-            const std::optional<std::int64_t> count = plain.read(node, info, context);
-            const bool is_default = node.mark().origin() == Origin::kDefault;
-            return count ? std::optional(PushService::Users{*count, is_default}) : std::nullopt;
-          }};
-}
-
 void declare_push_users(Declaration<PushService::Options>& keys) {
   using Options = PushService::Options;
-  keys.key("users", &Options::users, push_users_value())
+  keys.key("users", &Options::users, user_count_value())
       .scales_as(Scaling::kAmount)
       .at_least(1)
       .at_most(4000000000)
@@ -197,10 +188,7 @@ void declare(Declaration<PushService::Options>& keys) {
           "how devices connect; check: their heartbeats, by default every 5s with 3 failures; "
           "timeout of a handshake: 5s; retry: their back-off, by default 1s; views: 7");
   keys.object("ping", &Options::ping)
-      .help(
-          "until a ping fails, a push to a device without a network succeeds, and is lost; "
-          "default: "
-          "a server knows as soon as the device does");
+      .help("until a ping fails, a push to a device without a network succeeds, and is lost");
   keys.key("through", &Options::through, values::call_reference())
       .help(
           "the balancer through which devices connect, such as front.connect; default: an ideal "

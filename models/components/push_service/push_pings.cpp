@@ -26,8 +26,8 @@ std::size_t PushService::group_of(std::uint64_t user) const {
 }
 
 void PushService::start_pings() {
-  while (options_.ping && options_.ping->every != kNever && pingers_.size() < servers_.size()) {
-    pingers_.push_back(std::make_unique<Pinger>(*this, *servers_[pingers_.size()], *options_.ping));
+  while (options_.ping.every != kNever && pingers_.size() < servers_.size()) {
+    pingers_.push_back(std::make_unique<Pinger>(*this, *servers_[pingers_.size()], options_.ping));
   }
 }
 
@@ -55,22 +55,11 @@ void PushService::Server::on_ping(std::size_t group, bool is_answered) {
     return;
   }
   const auto handshake = last_handshakes_.find(group);
-  const Time sent = host().kernel().now() - service_.options_.ping->timeout;
+  const Time sent = host().kernel().now() - service_.options_.ping.timeout;
   if (handshake == last_handshakes_.end() || handshake->second < sent) {
     const std::vector<std::uint64_t> closed = break_connections(is_in_group);
     std::vector<std::uint64_t>& unaware = unaware_devices_[group];
     unaware.insert(unaware.end(), closed.begin(), closed.end());
-  }
-}
-
-void PushService::note_dead_sockets(Notices& notices) const {
-  if (told_early_ > 0) {
-    notices.add(NoticeCode::kDeadSockets,
-                name(),
-                worded("{service} refused {pushes} pushes to devices that had lost their network, "
-                       "but a real server loses them until its own pings fail; write "
-                       "{service}.ping.every, which may be never",
-                       {{"service", name()}, {"pushes", told_early_}}));
   }
 }
 

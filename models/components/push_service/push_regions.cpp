@@ -124,7 +124,6 @@ void PushService::learn(std::uint64_t user, std::size_t from, bool is_there) {
 void PushService::report_notices(Notices& notices) const {
   note_missing_recipients(notices);
   note_quiet_connections(notices);
-  note_dead_sockets(notices);
   if (has_strangers_) {
     notices.add(NoticeCode::kUnreachable,
                 name(),

@@ -26,9 +26,8 @@ Task<Reply> PushService::Server::handle(const Request& request, Packet& packet) 
   if (has_keys(request)) {
     return handle_each(request, packet, &Request::user);
   }
-  return request.operation == service_.disconnect_
-             ? disconnect(request)
-             : push(request, packet.awaited_until(), packet.expects_reply());
+  return request.operation == service_.disconnect_ ? disconnect(request)
+                                                   : push(request, packet.awaited_until());
 }
 
 void PushService::Server::end_connection(std::uint64_t user) {
@@ -76,7 +75,7 @@ Task<Reply> PushService::Server::broadcast(Request request) {
   return work_then_reply(host(), service_.options_.hear.sample_duration(costs_), trace, Reply{});
 }
 
-Task<Reply> PushService::Server::push(const Request& request, Time awaited_until, bool is_awaited) {
+Task<Reply> PushService::Server::push(const Request& request, Time awaited_until) {
   service_.connections_.prefetch(request.user);
   const Duration cost = service_.options_.push.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
@@ -90,17 +89,14 @@ Task<Reply> PushService::Server::push(const Request& request, Time awaited_until
     }
     ++wasted;
     if (!dead_sockets_.empty() && dead_sockets_.contains(request.user)) [[unlikely]] {
-      if (service_.options_.ping) {
-        service_.count_lost(host().region(),
-                            {service_.deliver_.operation,
-                             request.user,
-                             request.intended,
-                             Status::kUnavailable,
-                             true,
-                             true});
-        co_return Reply{};
-      }
-      service_.told_early_ += is_awaited ? 1 : 0;
+      service_.count_lost(host().region(),
+                          {service_.deliver_.operation,
+                           request.user,
+                           request.intended,
+                           Status::kUnavailable,
+                           true,
+                           true});
+      co_return Reply{};
     }
     co_return Reply::failed(Status::kNotFound);
   }

@@ -52,7 +52,7 @@ class PushService::Server final : public KeyedServer, private HostListener {
   std::int64_t wasted = 0;       ///< pushes to users who were offline
 
  private:
-  Task<Reply> push(const Request& request, Time awaited_until, bool is_awaited);
+  Task<Reply> push(const Request& request, Time awaited_until);
   Task<Reply> broadcast(Request request);
   /// Marks the connections of these users as broken, and returns the users.
   [[nodiscard]] std::vector<std::uint64_t> break_connections(const Users& is_lost);

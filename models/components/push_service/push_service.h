@@ -8,6 +8,7 @@
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/client/lasting_connections.h"
+#include "models/common/client/user_count.h"
 #include "models/common/servers/host_keys.h"
 #include "models/common/servers/life/replica_set.h"
 #include "models/common/steps/step_operations.h"
@@ -44,12 +45,6 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
 
   enum class WhenFull : std::uint8_t { kClose, kDrop, kBlock };
 
-  /// The key `users`.
-  struct Users {
-    std::int64_t count = 0;
-    bool is_default = false;  ///< the scenario does not state it
-  };
-
   /// How a server tests its connections.
   struct Pings {
     Duration every{0};  ///< kNever: it does not
@@ -58,7 +53,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
 
   struct Options {
     std::int64_t replicas = 1;
-    Users users;
+    UserCount users;
     std::int64_t connected = 0;
     std::int64_t connection_bytes = 0;
     CallReference deliver;
@@ -70,7 +65,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
     std::optional<std::int64_t> send_buffer;
     std::optional<WhenFull> when_full;
     Steps handshake;
-    std::optional<Pings> ping;  ///< nothing: a server knows at once that a device has left
+    Pings ping;
     Law push;
     Law hear;
     Law connect;
@@ -188,7 +183,6 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   /// The devices of one view in one place send their heartbeats and get their pings together.
   [[nodiscard]] std::size_t group_of(std::uint64_t user) const;
   void start_pings();
-  void note_dead_sockets(Notices& notices) const;
 
   // Slow devices, see push_buffers.cpp.
   void make_buffers();
@@ -213,7 +207,6 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   Passages passages_;
   std::vector<std::unique_ptr<Server>> servers_;
   std::vector<std::unique_ptr<Pinger>> pingers_;  // by server; empty without pings
-  std::int64_t told_early_ = 0;  // callers that learned of a dead device, although nothing pings it
   std::optional<Duration> idle_limit_;
   bool is_closed_by_proxy_ = false;  // and not by `idle_after`, so the device connects again
   std::int64_t closed_by_proxy_ = 0;
