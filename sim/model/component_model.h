@@ -59,6 +59,7 @@ struct FailureThreshold {
   std::string operation{};  ///< that a check calls; may be empty
   Duration lasts{0};        ///< 0 if its map does not say how long the effect lasts
   double successes = 1;     ///< in a row, which end the effect
+  double holders = 1;       ///< the users of an instance that each have this rule for themselves
 };
 
 struct ComponentModel {

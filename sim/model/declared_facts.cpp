@@ -102,7 +102,7 @@ class FactReader {
     for (FailureThreshold& inner : std::span(model_.thresholds).subspan(first_threshold)) {
       inner.watched = inner.watched.empty() ? call.callees : inner.watched;
     }
-    add_threshold(by_role, path);
+    add_threshold(by_role, map, path);
     if (call.timeout || !call.retries.key.empty()) {
       model_.calls.insert(model_.calls.begin() + static_cast<std::ptrdiff_t>(place), call);
     }
@@ -180,7 +180,9 @@ class FactReader {
     }
   }
 
-  void add_threshold(const std::multimap<KeyRole, KeyInMap>& keys, const std::string& path) {
+  void add_threshold(const std::multimap<KeyRole, KeyInMap>& keys,
+                     const Node& map,
+                     const std::string& path) {
     using enum KeyRole;
     const auto value = [&keys](KeyRole role) {
       const auto key = keys.find(role);
@@ -199,6 +201,9 @@ class FactReader {
         .timeout = Law::to_duration(value(kTimeout)),
         .lasts = Law::to_duration(value(kAvoidance)),
         .successes = std::max(value(kSuccessesInRow), 1.0)};
+    if (rule.effect == FailureThreshold::Effect::kStopsCalls && is_of_each_user(map.at("scope"))) {
+      rule.holders = static_cast<double>(model_.profile().separate_users);
+    }
     if (const auto probed = keys.find(kProbedOperation); probed != keys.end()) {
       rule.operation = probed->second.text.substr(probed->second.text.rfind('.') + 1);
       rule.counts_errors = !rule.operation.empty();
@@ -305,7 +310,13 @@ class FactReader {
     return text_position(regions) == text_position(key.written) ? "" : key.path;
   }
 
-  static void add_to_call(const KeyInMap& key, CallModel& call) {
+  [[nodiscard]] bool is_of_each_user(const Node& scope) const {
+    return model_.profile().separate_users > 0 && scope.text() != "component" &&
+           scope.text() != "key";
+  }
+
+  /// The budgets of single users do not limit their retries together, because each has a floor.
+  void add_to_call(const KeyInMap& key, CallModel& call) const {
     if (key.info->role == KeyRole::kTimeout) {
       if (const Parsed<Quantity> time = key.quantity()) {
         call.timeout = key.fact(Duration{time->whole});
@@ -324,7 +335,8 @@ class FactReader {
           info.role == KeyRole::kNone ? Parsed<Quantity>{} : inner.quantity();
       if (info.role == KeyRole::kRetries && value) {
         call.retries = inner.fact(value->whole);
-      } else if (info.role == KeyRole::kRetryBudget) {
+      } else if (info.role == KeyRole::kRetryBudget &&
+                 !is_of_each_user(key.written.at("budget_scope"))) {
         call.budget = inner.fact(value ? std::optional(value->value) : std::nullopt);
       }
     }

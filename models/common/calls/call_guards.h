@@ -1,4 +1,5 @@
-// The breakers and retry budgets of a call, in their scopes.
+// The breakers, retry budgets and throttles of a call, in their scopes. On a host with separate
+// users, each of them is an instance.
 #pragma once
 
 #include <cstdint>
@@ -27,10 +28,11 @@ class RetryBudgets {
   struct Budget;
   class FloorWatch;
 
-  [[nodiscard]] Budget& budget_for(const Request& request);
+  [[nodiscard]] std::uint64_t number_of(const Request& request) const;
 
   Kernel& kernel_;
   bool is_by_key_;
+  bool is_by_user_;
   std::shared_ptr<StatesByNumber<Budget>> budgets_;
   std::shared_ptr<FloorWatch> watch_;
 };
@@ -42,6 +44,7 @@ class Breakers {
     std::shared_ptr<algorithms::CircuitBreaker> breaker;
     algorithms::CircuitBreaker::Permit permit;
     std::optional<Duration> timeout;  ///< in place of that of the call
+    std::uint64_t number = 0;         ///< of the breaker
   };
 
   /// For `purpose`, see RetryBudgets.
@@ -54,8 +57,24 @@ class Breakers {
  private:
   Host& host_;
   bool is_by_key_;
+  bool is_by_user_;
+  bool counts_successes_;
   std::optional<Duration> probe_timeout_;
   std::shared_ptr<StatesByNumber<algorithms::CircuitBreaker>> breakers_;
+};
+
+class Throttles {
+ public:
+  Throttles(Host& host, const ThrottleKeys& keys);
+
+  /// `uniform` is a random number between 0 and 1.
+  [[nodiscard]] bool admit(const Request& request, double uniform);
+  void on_accepted(const Request& request);
+
+ private:
+  Kernel& kernel_;
+  bool is_by_user_;
+  std::shared_ptr<StatesByNumber<algorithms::AdaptiveThrottle>> throttles_;
 };
 
 }  // namespace napkin::components

@@ -167,8 +167,8 @@ void declare(Declaration<BreakerKeys>& keys) {
                       {"key", Scope::kKey}})
       .otherwise("instance")
       .help(
-          "who has a breaker: each calling instance, each instance for each server that it calls, "
-          "all instances together, or each key")
+          "who has a breaker: each calling instance or each of the written users, each of them for "
+          "each server that it calls, all of them together, or each key")
       .setting();
 }
 

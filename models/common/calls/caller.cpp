@@ -33,7 +33,8 @@ PolicyKeys with_defaults(PolicyKeys policy, const ClientKeys& client) {
 
 /// A breaker or a retry budget has stopped a call.
 void note_guard(const Host& host, Scope scope) {
-  if (scope == Scope::kInstance && !host.options().in_data_centre) {
+  if (scope == Scope::kInstance && !host.options().in_data_centre &&
+      !host.options().has_separate_users) {
     note_path(host, "shared_guard");
   }
 }
@@ -79,7 +80,7 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
     callee->note_caller(true, client_.keys->check.has_value());
   }
   if (policy_.throttle) {
-    throttle_.emplace(policy_.throttle->options);
+    throttle_.emplace(host_, *policy_.throttle);
   }
   // Each user has a driver of their own, so the pool of a product does not limit them together.
   if (const std::optional<ConnectionKeys>& pool = client_.keys->connections;
@@ -307,15 +308,14 @@ bool Caller::is_final(Status status) const {
   return !schedule_ || ((is_answer(status) || is_left_out) && !is_wanted_conflict);
 }
 
-bool Caller::may_send() {
-  return !throttle_ || throttle_->admit(host_.kernel().now(), random_.uniform());
+bool Caller::may_send(const Request& request) {
+  return !throttle_ || throttle_->admit(request, random_.uniform());
 }
 
 /// Makes one attempt, unless the breaker or the throttle rejects it. Both get the result.
 Task<Reply> Caller::attempt_guarded(const Request& request,
                                     Duration timeout,
                                     const Endpoint*& tried) {
-  Kernel& kernel = host_.kernel();
   std::optional<Breakers::Pass> pass;
   if (breaker_ && !breaks_by_server_) {
     pass = breaker_->admit(request, nullptr);
@@ -325,7 +325,7 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     }
     timeout = pass->timeout.value_or(timeout);
   }
-  if (!may_send()) {
+  if (!may_send(request)) {
     co_return reject(request, kByThrottle);
   }
   Reply reply;
@@ -354,7 +354,7 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     breaker_->report(*pass, is_answer(reply.status));
   }
   if (throttle_ && !is_refusal(reply.status)) {
-    throttle_->on_accepted(kernel.now());
+    throttle_->on_accepted(request);
   }
   co_return reply;
 }

@@ -126,7 +126,7 @@ class alignas(64) Caller {
   [[gnu::noinline]] Reply reject_for_size(const Request& request);
 
   void make_guards();
-  [[nodiscard]] bool may_send();
+  [[nodiscard]] bool may_send(const Request& request);
   [[nodiscard]] bool is_final(Status status) const;
 
   // The members that a plain call needs come first.
@@ -147,7 +147,7 @@ class alignas(64) Caller {
   bool breaks_by_server_ = false;
   bool pools_by_server_ = false;  // each attempt takes its own connection
   bool has_met_size_limit_ = false;
-  std::optional<algorithms::AdaptiveThrottle> throttle_;
+  std::optional<Throttles> throttle_;
   ConnectionPool* pool_ = nullptr;  // owned by the host, as are the next two
   OpenConnections* connections_ = nullptr;
   CallSlots* slots_ = nullptr;

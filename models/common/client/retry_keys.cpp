@@ -136,7 +136,9 @@ void declare(Declaration<RetryKeys>& keys) {
   keys.key("budget_scope", &RetryKeys::budget_scope, scope_value())
       .otherwise("instance")
       .acts_with("budget")
-      .help("who has a budget: each calling instance, all of them together, or each key")
+      .help(
+          "who has a budget: each calling instance or each of the written users, all of them "
+          "together, or each key")
       .setting();
 }
 

@@ -32,6 +32,7 @@ Clients::Clients(const ComponentContext& context, const Options& options)
         host.cores.servers = Station::kUnbounded;
         host.in_data_centre = false;
         host.bandwidth_bps = 0;  // many users, each with its own card
+        host.has_separate_users = !options.users.is_default;
         if (options.access || options.bandwidth) {
           host.access.emplace();
           host.access->latency = options.access.value_or(Law());
@@ -56,7 +57,7 @@ Clients::Clients(const ComponentContext& context, const Options& options)
   }
   if (options_.arrivals && options_.arrivals->each_user) {
     options_.arrivals->constant =
-        static_cast<double>(options_.users) / to_seconds(*options_.arrivals->each_user);
+        static_cast<double>(options_.users.count) / to_seconds(*options_.arrivals->each_user);
   }
   if (options.arrivals && options.arrivals->trace && !options.arrivals->trace->is_unnamed()) {
     const LoadTrace& trace = *options.arrivals->trace;
@@ -287,14 +288,14 @@ bool Clients::lives_here(std::uint64_t user) const {
 std::int64_t Clients::own_part_of(std::int64_t members) const {
   std::int64_t own = places_.empty() ? members : 0;
   for (std::int64_t member = 0; !places_.empty() && member < members; ++member) {
-    own += lives_here(static_cast<std::uint64_t>(member % options_.users)) ? 1 : 0;
+    own += lives_here(static_cast<std::uint64_t>(member % options_.users.count)) ? 1 : 0;
   }
   return own;
 }
 
 /// A user of any place.
 std::uint64_t Clients::next_user() {
-  const auto users = static_cast<std::uint64_t>(options_.users);
+  const auto users = static_cast<std::uint64_t>(options_.users.count);
   return options_.arrivals && options_.arrivals->each_user ? turns_++ % users : ids_.below(users);
 }
 
@@ -303,7 +304,7 @@ Request Clients::draw(const Kind& kind, std::optional<std::uint64_t> user) {
   const double bytes = std::clamp(kind.keys.bytes.sample(sizes_), 0.0, kKeyMax);
   request.bytes = message_bytes(host_, static_cast<std::uint64_t>(bytes));
   request.priority = static_cast<std::uint16_t>(kind.keys.priority);
-  const auto users = static_cast<std::uint64_t>(options_.users);
+  const auto users = static_cast<std::uint64_t>(options_.users.count);
   const bool takes_turns = options_.arrivals && options_.arrivals->each_user;
   if (user) {
     request.user = *user;

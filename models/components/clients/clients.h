@@ -8,6 +8,7 @@
 #include "models/common/calls/call_timeout.h"
 #include "models/common/calls/caller.h"
 #include "models/common/calls/operation_watcher.h"
+#include "models/common/client/user_count.h"
 #include "models/common/steps/step_operations.h"
 #include "models/components/clients/arrivals.h"
 #include "sim/component/component_kind.h"
@@ -58,7 +59,7 @@ class Clients final : public Component, public WatchedUsers, private HostListene
     std::optional<Law> think;
     std::vector<RequestKeys> requests;
     std::optional<CallReference> calls;  ///< short for a single request
-    std::int64_t users = 1;
+    UserCount users{.count = 1};
     std::optional<Law> key;
     std::optional<double> new_keys;
     Law bytes;

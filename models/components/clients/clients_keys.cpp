@@ -159,11 +159,14 @@ void declare(Declaration<Clients::Options>& keys) {
       .help("open loop: requests arrive independently of earlier replies");
   declare_request_keys(keys);
   declare_closed_loop(keys);
-  keys.count("users", &Options::users)
+  keys.key("users", &Options::users, user_count_value())
       .scales_as(Scaling::kAmount)
       .at_least(1)
       .otherwise("1M")
-      .help("number of user ids; each request has a random one")
+      .help(
+          "number of user ids; each request has a random one; if it is written, each user has "
+          "their "
+          "own breaker, retry budget and throttle")
       .given()
       .lumps(Lumping::kSteady);
   keys.law("bytes", &Options::bytes, QuantityKind::kBytes)

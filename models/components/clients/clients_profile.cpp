@@ -18,7 +18,7 @@ namespace {
 double mean_rate(const Clients::Options& options) {
   const ArrivalKeys& arrivals = *options.arrivals;
   if (arrivals.each_user) {
-    return static_cast<double>(options.users) / to_seconds(*arrivals.each_user);
+    return static_cast<double>(options.users.count) / to_seconds(*arrivals.each_user);
   }
   return arrivals.times * (arrivals.every
                                ? 1e9 / arrivals.every->mean()
@@ -85,7 +85,7 @@ Profile Clients::profile(const Options& options) {
   const bool is_silent =
       options.arrivals && (options.arrivals->poisson || options.arrivals->constant) && rate == 0;
   const bool is_recorded = options.arrivals && options.arrivals->trace;
-  const Law user_ids = laws::uniform(0, static_cast<double>(options.users));
+  const Law user_ids = laws::uniform(0, static_cast<double>(options.users.count));
   const auto add = [&](const CallReference& to,
                        const std::string& name,
                        double share,
@@ -106,7 +106,8 @@ Profile Clients::profile(const Options& options) {
          options.think.value_or(Law()).mean(),
          options.arrivals && is_regular(*options.arrivals) && share == 1,
          options.new_keys.has_value(),
-         (options.arrivals ? options.arrivals->every : options.think).value_or(Law())});
+         (options.arrivals ? options.arrivals->every : options.think).value_or(Law()),
+         options.arrivals && is_regular(*options.arrivals)});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;
@@ -126,6 +127,7 @@ Profile Clients::profile(const Options& options) {
   for (const Profile::Operation& operation : profile.operations) {
     profile.measured.push_back(operation.name);
   }
+  profile.separate_users = options.users.is_default ? 0 : options.users.count;
   profile.settings = settings_of(options);
   profile.load = load_of(options);
   return profile;

@@ -152,7 +152,7 @@ class ThresholdLumps {
       each = std::clamp(each, failed / seen.calls, (failed + kUnseen) / seen.calls);
     }
     const double judged =
-        std::max(rule.calls_min, calls / owner.instances * to_seconds(rule.window));
+        std::max(rule.calls_min, calls / owner.instances / rule.holders * to_seconds(rule.window));
     const double by_row = rule.in_a_row > 0 && each > 0 ? math::pow(each, rule.in_a_row) : 0;
     const double by_share = rule.share > 0 ? chance_of_share(rule.share, judged, each) : 0;
     return in_rows + calls * (by_row + by_share);
@@ -167,7 +167,7 @@ class ThresholdLumps {
                           written_chance(rule, watched, timeout_of(rule, watched)));
     const double rate = rate_of(rule, owner, watched);
     if (rule.effect == kStopsCalls) {
-      add(watched, rate, 2 * seconds, rule.key + " opens by chance");
+      add(watched, rate / rule.holders, 2 * seconds, rule.key + " opens by chance");
       return;
     }
     // The others take over, until so many are out at once that the rest is full.
