@@ -113,9 +113,9 @@ struct Profile {
     kBytes,       ///< `Limit::each` for each byte that the instance sends
     kBytesIn,     ///< the same for each byte that it receives
     kUnknown,     ///< only a run shows it
-    kNamedRow,    ///< `Limit::each`, if the operation locks a row with a constant key
-    kAnyRow,      ///< the same for all keys; the busiest row counts
-    kBlock,       ///< the time of the `Operation::blocks` with its name
+    kNamedRow,  ///< `Limit::each`, if the operation locks a stated row, or one with a constant key
+    kAnyRow,    ///< the same for all keys; the busiest row counts
+    kBlock,     ///< the time of the `Operation::blocks` with its name
     kBlockOfKey,  ///< the same, but each key has the limit; the busiest key counts
     kCallOfKey,   ///< as kCall, but each key belongs to one unit; the busiest unit counts
   };
@@ -245,6 +245,7 @@ struct Profile {
     double missing_share = 0;     ///< likewise, but they answer "not found"
     /// A formula decides how long it works or how often it repeats steps.
     bool has_open_amounts = false;
+    std::uint64_t stated_rows = 0;  ///< With `locks_row`, the keys below this number have a row.
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);
@@ -331,6 +332,8 @@ struct Profile {
   std::optional<Charges> charges{};  ///< of a service that is paid by use, and not by its machines
   /// The keys below this number exist from the start.
   std::uint64_t rows = 0;
+  /// Why its settings promise no order of reads and writes, and the edit that would; else empty.
+  std::string without_promise{};
   /// One copy of the data that it has from the start. It counts if the scenario has one of the
   /// keys.
   double data_bytes = 0;

@@ -67,10 +67,12 @@ KeyMix KeySpace::drawn(const std::optional<Law>& law) const {
   return unknown;
 }
 
-double KeySpace::hottest_share(const KeyMix& keys) const {
+double KeySpace::hottest_share(const KeyMix& keys, std::optional<double> below) const {
   double hottest = 0;
   for (std::size_t band = 0; band < bands_.size(); ++band) {
-    hottest = std::max(hottest, keys.shares[band] / bands_[band].keys);
+    if (!below || bands_[band].first < *below) {
+      hottest = std::max(hottest, keys.shares[band] / bands_[band].keys);
+    }
   }
   return hottest;
 }

@@ -39,8 +39,9 @@ class KeySpace {
   /// The user of a request as its key. Unknown if the clients differ in their users.
   [[nodiscard]] KeyMix users() const { return drawn(users_); }
 
-  /// The share of the requests that have the most popular known key.
-  [[nodiscard]] double hottest_share(const KeyMix& keys) const;
+  /// The share of the requests that have the most popular known key, or that `below` a number.
+  [[nodiscard]] double hottest_share(const KeyMix& keys,
+                                     std::optional<double> below = std::nullopt) const;
 
  private:
   std::vector<KeyBand> bands_;

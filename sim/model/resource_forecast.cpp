@@ -241,7 +241,8 @@ class Forecaster {
     return rates;
   }
 
-  /// Follows the keys that calls pass on. The busiest row stands for its store.
+  /// Follows the keys that calls pass on. The busiest row stands for its store. `add_hottest_row`
+  /// covers the stated rows.
   void add_row_locks() {
     constexpr int kCallsDeep = 32;
     KeyRates locked;
@@ -251,7 +252,8 @@ class Forecaster {
       for (const auto& [row, rate] : std::exchange(rates, {})) {
         const Traffic::Operation& operation = traffic_.operations()[row.first];
         double& most = busiest[operation.part->name];
-        most = std::max(most, locked[row] += operation.profile->locks_row ? rate : 0);
+        const bool is_stated = row.second < static_cast<double>(operation.profile->stated_rows);
+        most = std::max(most, locked[row] += operation.profile->locks_row && !is_stated ? rate : 0);
         for (const Traffic::Callee& callee : operation.callees) {
           if (const Profile::Call& call = operation.profile->calls[callee.call]; call.passes_key) {
             rates[{callee.operation, row.second}] += rate * callee.calls;
@@ -291,20 +293,35 @@ class Forecaster {
     return HoldTime{limit.use == Use::kFixed || limit.use == Use::kPause ? limit.each : 0};
   }
 
+  /// Any write to a stated row locks it, so only a lock that may matter gets a forecast.
+  void add_hottest_row(const Profile::Limit& limit, std::size_t index) {
+    constexpr double kIdleLock = 0.001;
+    const Traffic::Operation& operation = traffic_.operations()[index];
+    const KeyMix& keys = flows_.keys(operation);
+    Frequency hottest = of_hottest_key({operation.requests, operation.bound}, keys);
+    if (limit.use == Use::kNamedRow) {
+      const auto rows = static_cast<double>(operation.profile->stated_rows);
+      hottest.times = operation.requests * traffic_.key_space().hottest_share(keys, rows);
+      if (hottest.times * limit.each / 1e9 < kIdleLock) {
+        return;
+      }
+    }
+    const double wait_ns = queued_.mean_duration(index) - durations_.mean_duration(index);
+    add(resource_of(*operation.part, limit),
+        " " + operation.profile->name,
+        hottest,
+        hottest.times > 0
+            ? std::optional(HoldTime{limit.each, limit.each + wait_ns, durations_.bound(index)})
+            : std::nullopt);
+  }
+
   void add_own(std::size_t index) {
     const Traffic::Operation& operation = traffic_.operations()[index];
     const Frequency rate{operation.requests, operation.bound};
     for (const Profile::Limit& limit : operation.part->plan.profile.limits) {
-      if (limit.use == Use::kAnyRow && operation.profile->locks_row) {
-        const Frequency hottest = of_hottest_key(rate, flows_.keys(operation));
-        add(resource_of(*operation.part, limit),
-            " " + operation.profile->name,
-            hottest,
-            hottest.times > 0 ? std::optional(HoldTime{limit.each,
-                                                       limit.each + queued_.mean_duration(index) -
-                                                           durations_.mean_duration(index),
-                                                       durations_.bound(index)})
-                              : std::nullopt);
+      if ((limit.use == Use::kAnyRow || limit.use == Use::kNamedRow) &&
+          operation.profile->locks_row) {
+        add_hottest_row(limit, index);
       } else {
         const double share = limit.saves_for > Duration{0} ? operation.saved_share : 1;
         add(resource_of(*operation.part, limit),

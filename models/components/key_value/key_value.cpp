@@ -106,6 +106,11 @@ Profile KeyValue::profile(const Options& options) {
   profile.operations[0].reply_bytes = static_cast<double>(options.move_bytes.value_or(0));
   profile.operations[1].copies_sent = copies - 1;
   profile.data_keys = {"rows"};
+  if (options.promised() == Options::Promise::kAuto) {
+    profile.without_promise =
+        "a read need not meet the copies of a write; write strict quorums with r + w above n, or "
+        "promise: regular";
+  }
   profile.copies_by_region = options.copies;
   profile.instances = "nodes";
   profile.has_members = true;

@@ -75,7 +75,7 @@ std::optional<std::int64_t> KeyValue::violations() const {
   }
   const Options::Promise promised = options_.promised();
   if (promised == Options::Promise::kAuto) {
-    return 0;
+    return std::nullopt;
   }
   const bool is_single_copy = promised == Options::Promise::kLinearizable;
   return options_.has_siblings()

@@ -12,7 +12,9 @@ namespace {
 std::vector<Tolerance> tolerances_of(const KeyValueOptions& options) {
   const bool has_control = options.topology == KeyValueOptions::Topology::kControlGroup;
   const std::vector<std::string> joins(has_control ? 1 : 0, R"(add: {{to: "{}", nodes: 1}})");
-  const std::vector<std::string> all_promises{"violations({}) == 0", "lost({}) == 0"};
+  const bool promises_order = options.promised() != KeyValueOptions::Promise::kAuto;
+  std::vector<std::string> all_promises(promises_order ? 1 : 0, "violations({}) == 0");
+  all_promises.emplace_back("lost({}) == 0");
   std::vector<HostFault> faults = harmless_faults();
   if (options.has_siblings()) {
     faults.insert(faults.end(), {HostFault::kClockStep, HostFault::kClockDrift});

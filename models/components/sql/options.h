@@ -47,6 +47,9 @@ struct SqlOptions {
   StoreRegionKeys regions;
   std::optional<std::int64_t> max_connections;
   std::optional<StoreFlaw> flaw{};
+
+  /// A replica may return any earlier write, so its reads break no promise.
+  [[nodiscard]] bool promises_order() const { return read_from == ReadFrom::kPrimary; }
 };
 
 /// Declares the keys about disks and backups.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 
 #include "models/algorithms/hash/mix.h"
 #include "models/components/sql/options.h"
@@ -20,43 +21,57 @@ void declare_locks(Declaration<SqlOptions>& keys) {
                                {"none", Options::Locks::kNone}})
       .otherwise("named")
       .help(
-          "writes that lock their row until they commit; named: those with changes or a constant "
-          "key; "
-          "all: each key is one row; none: as for inserts, or a store without locks")
+          "writes that lock their row until they commit; named: those to the stated rows, with "
+          "changes, or with a constant key; all: each key is one row; none: as for inserts, or a "
+          "store without locks")
       .design();
 }
 
-/// Its end releases its locks, also in a crash.
+/// Takes the locks of its rows one after the other. Its end releases them, also in a crash.
 class RowLocks::Transaction {
  public:
-  explicit Transaction(RowLocks& locks) : locks_(locks), number_(++locks.last_) {}
+  /// `rows` must outlive it. Without `is_measured`, it counts for the load of a row only if it
+  /// waits.
+  Transaction(RowLocks& locks, std::span<const std::uint64_t> rows, bool is_measured)
+      : locks_(locks), rows_(rows), is_measured_(is_measured) {}
 
   Transaction(const Transaction&) = delete;
   Transaction& operator=(const Transaction&) = delete;
 
   ~Transaction() {
-    for (const std::uint64_t row : held_) {
+    for (const std::uint64_t row : rows_.first(is_measured_ ? taken_ : 0)) {
       locks_.loads_.add(row, now(), -1, 0);
       locks_.loads_.count(row, true);
     }
-    if (locks_.waiting_.erase(number_) > 0) {
-      locks_.loads_.add(wanted_, now(), 0, -1);
-      locks_.loads_.count(wanted_, false);
+    if (place_) {
+      leave_queue();
+      locks_.loads_.add(rows_[taken_], now(), 0, -1);
+      locks_.loads_.count(rows_[taken_], false);
     }
-    for (const std::uint64_t next : locks_.table_.release_all(number_)) {
-      locks_.waiting_.extract(next).mapped()->grant();
+    for (const std::uint64_t row : rows_.first(taken_)) {
+      release(row);
     }
   }
 
+  [[nodiscard]] bool has_all() const { return taken_ == rows_.size(); }
+
   /// False if it has to wait.
-  bool ask_for(std::uint64_t row) {
-    wanted_ = row;
-    locks_.loads_.add(row, now(), 0, 1);
-    if (locks_.table_.acquire(number_, row, algorithms::LockTable::Mode::kExclusive)) {
-      grant();
+  bool ask_for_next() {
+    const std::uint64_t row = rows_[taken_];
+    const std::size_t held = locks_.held_.size();
+    const std::uint32_t slot = locks_.held_.insert(row);
+    if (locks_.held_.size() > held) {
+      if (is_measured_) {
+        locks_.loads_.add(row, now(), 1, 0);
+      }
+      ++taken_;
       return true;
     }
-    locks_.waiting_.emplace(number_, this);
+    is_measured_ = true;
+    locks_.loads_.add(row, now(), 0, 1);
+    locks_.queues_.resize(std::max(locks_.queues_.size(), locks_.held_.slot_count()));
+    place_ = locks_.queues_[slot].insert(locks_.queues_[slot].end(), this);
+    ++locks_.waiting_;
     return false;
   }
 
@@ -64,23 +79,79 @@ class RowLocks::Transaction {
     return granted_.wait(locks_.host_.tasks(), deadline);
   }
 
-  [[nodiscard]] bool waits() const { return locks_.waiting_.contains(number_); }
+  [[nodiscard]] bool waits() const { return place_.has_value(); }
 
  private:
   [[nodiscard]] Time now() const { return locks_.host_.kernel().now(); }
 
-  void grant() {
-    locks_.loads_.add(wanted_, now(), 1, -1);
-    held_.push_back(wanted_);
-    granted_.notify();
+  void leave_queue() {
+    locks_.queues_[locks_.held_.find(rows_[taken_])].erase(place_.value());
+    place_.reset();
+    --locks_.waiting_;
+  }
+
+  /// Passes the lock to the transaction that has waited longest.
+  void release(std::uint64_t row) {
+    const std::uint32_t slot =
+        locks_.waiting_ == 0 ? algorithms::IdSlots::kNone : locks_.held_.find(row);
+    if (slot >= locks_.queues_.size() || locks_.queues_[slot].empty()) {
+      locks_.held_.erase(row);
+      return;
+    }
+    Transaction& next = *locks_.queues_[slot].front();
+    next.leave_queue();
+    locks_.loads_.add(row, now(), 1, -1);
+    ++next.taken_;
+    next.granted_.notify();
   }
 
   RowLocks& locks_;
-  std::uint64_t number_;
-  std::uint64_t wanted_ = 0;
-  Rows held_;
+  std::span<const std::uint64_t> rows_;
+  std::size_t taken_ = 0;
+  bool is_measured_;
+  std::optional<std::list<Transaction*>::iterator> place_;  // while it waits
   Signal granted_;
 };
+
+/// As many writes may wait for locks as for the cores. Requires: `is_measured`, or only one row.
+template <class SortedRows>
+Task<Reply> RowLocks::locked(const Request& request,
+                             SortedRows rows,
+                             bool is_measured,
+                             Task<Reply> write) {
+  Transaction transaction(*this, rows, is_measured);
+  while (!transaction.has_all()) {
+    if (transaction.ask_for_next()) {
+      continue;
+    }
+    static constexpr Holdup kByLock{Holdup::Kind::kResource, kName};
+    host_.mark(request.trace, kByLock);
+    if (std::cmp_greater(waiting_, host_.options().cores.queue_max)) {
+      co_return Reply::failed(Status::kOverloaded);
+    }
+    const Time since = host_.kernel().now();
+    co_await transaction.wait(request.deadline);
+    host_.note(request.trace, kByLock, since);
+    if (transaction.waits()) {
+      co_return Reply::failed(Status::kTimeout);
+    }
+  }
+  Task<Reply> commit = std::move(write);  // a crash ends it before the transaction
+  co_return co_await std::move(commit);
+}
+
+/// Counts a write. True if its row is popular. Only the busiest row shows in a result, so the many
+/// other ones need no measurement, which would cost more than their locks.
+bool RowLocks::note_write(std::uint64_t row) {
+  constexpr std::size_t kPlaces = 256;
+  constexpr int kPopularScore = 3;
+  constexpr int kScoreMax = 16;
+  recent_.resize(kPlaces);
+  Recent& recent = recent_[row % kPlaces];
+  recent.row = recent.score == 0 ? row : recent.row;
+  recent.score = recent.row == row ? std::min(recent.score + 1, kScoreMax) : recent.score - 1;
+  return recent.row == row && recent.score >= kPopularScore;
+}
 
 RowLocks::Rows RowLocks::rows_of(const std::vector<structures::Change>& changes,
                                  std::size_t table) const {
@@ -102,7 +173,7 @@ Task<Reply> RowLocks::guarded(const Request& request, Task<Reply> write) {
   if (!request.content.empty()) {
     if (const auto& changes = request.content.as<structures::Arguments>().changes;
         !changes.empty()) {
-      return locked(request, rows_of(changes, table), std::move(write));
+      return locked(request, rows_of(changes, table), true, std::move(write));
     }
   }
   if (inserts_into(table)) {
@@ -110,32 +181,12 @@ Task<Reply> RowLocks::guarded(const Request& request, Task<Reply> write) {
   }
   const std::uint64_t row = algorithms::mix64(request.key, table);
   if (store_.locks_all || store_.named_rows.contains({request.operation, request.key})) {
-    return locked(request, {row}, std::move(write));
+    return locked(request, OneRow{row}, true, std::move(write));
+  }
+  if (is_stated(table, request.key)) {
+    return locked(request, OneRow{row}, note_write(row), std::move(write));
   }
   return unlocked_.wants_next() ? sampled(request, row, std::move(write)) : std::move(write);
-}
-
-/// As many writes may wait for locks as for the cores.
-Task<Reply> RowLocks::locked(const Request& request, Rows rows, Task<Reply> write) {
-  Transaction transaction(*this);
-  for (const std::uint64_t row : rows) {
-    if (transaction.ask_for(row)) {
-      continue;
-    }
-    static constexpr Holdup kByLock{Holdup::Kind::kResource, kName};
-    host_.mark(request.trace, kByLock);
-    if (std::cmp_greater(waiting_.size(), host_.options().cores.queue_max)) {
-      co_return Reply::failed(Status::kOverloaded);
-    }
-    const Time since = host_.kernel().now();
-    co_await transaction.wait(request.deadline);
-    host_.note(request.trace, kByLock, since);
-    if (transaction.waits()) {
-      co_return Reply::failed(Status::kTimeout);
-    }
-  }
-  Task<Reply> commit = std::move(write);  // a crash ends it before the transaction
-  co_return co_await std::move(commit);
 }
 
 Task<Reply> RowLocks::sampled(const Request& request, std::uint64_t row, Task<Reply> write) {

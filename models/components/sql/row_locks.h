@@ -1,13 +1,14 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
-#include <map>
+#include <list>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "models/algorithms/transactions/lock_table.h"
+#include "models/algorithms/base/id_slots.h"
 #include "models/common/locks/key_loads.h"
 #include "models/common/replication/store_member.h"
 #include "models/components/sql/hot_keys.h"
@@ -41,6 +42,13 @@ class RowLocks final : public HostResource, public WriteGuard {
  private:
   class Transaction;
   using Rows = std::vector<std::uint64_t>;
+  using OneRow = std::array<std::uint64_t, 1>;
+
+  /// A candidate for a popular row. Its writes raise the score, and those of others lower it.
+  struct Recent {
+    std::uint64_t row = 0;
+    int score = 0;
+  };
 
   /// Each write to a sorted table is a further row.
   [[nodiscard]] bool inserts_into(std::size_t table) const {
@@ -49,14 +57,22 @@ class RowLocks final : public HostResource, public WriteGuard {
 
   [[nodiscard]] Rows rows_of(const std::vector<structures::Change>& changes,
                              std::size_t table) const;
-  Task<Reply> locked(const Request& request, Rows rows, Task<Reply> write);
+
+  [[nodiscard]] bool is_stated(std::size_t table, std::uint64_t key) const {
+    return table < store_.tables.size() && std::cmp_less(key, store_.tables[table].second.rows);
+  }
+
+  [[nodiscard]] bool note_write(std::uint64_t row);
+  template <class SortedRows>
+  Task<Reply> locked(const Request& request, SortedRows rows, bool is_measured, Task<Reply> write);
   Task<Reply> sampled(const Request& request, std::uint64_t row, Task<Reply> write);
 
   Host& host_;
   Store store_;
-  algorithms::LockTable table_;
-  std::map<std::uint64_t, Transaction*> waiting_;
-  std::uint64_t last_ = 0;
+  algorithms::IdSlots held_;                     // the rows whose locks are taken
+  std::vector<std::list<Transaction*>> queues_;  // by slot of `held_`
+  std::int64_t waiting_ = 0;
+  std::vector<Recent> recent_;  // by the hash of a row
   KeyLoads loads_{1};
   HotKeys unlocked_;
 };

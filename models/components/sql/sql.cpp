@@ -158,11 +158,18 @@ Profile Sql::profile(const Options& options) {
       added.rows = tables.empty() ? std::numeric_limits<std::int64_t>::max()
                                   : tables[Tables::table_of(operation.number)].second.rows;
     }
+    added.stated_rows =
+        tables.empty()
+            ? 0
+            : static_cast<std::uint64_t>(tables[Tables::table_of(operation.number)].second.rows);
     added.copies_sent =
         operation.changes ? static_cast<double>(options.replication.replicas - 1) : 0;
   }
   profile.data_bytes = start_bytes_of(tables);
   profile.data_keys = {"rows", "tables"};
+  if (!options.promises_order()) {
+    profile.without_promise = "its replicas answer reads; write read_from: primary";
+  }
   add_moves(options, tables, keys_of(options), profile);
   if (!tables.empty()) {
     profile.rows = static_cast<std::uint64_t>(tables.front().second.rows);
@@ -239,11 +246,10 @@ Reading Sql::copied() const {
 }
 
 Reading Sql::violations() const {
-  if (history() == nullptr) {
+  if (history() == nullptr || !options_.promises_order()) {
     return {0.0, 0.0};
   }
-  return Reading(rules().replicas_answer ? std::int64_t{0}
-                                         : history()->count_violations(is_linearizable));
+  return Reading(history()->count_violations(is_linearizable));
 }
 
 void declare(Measures<Sql>& measures) {
@@ -255,7 +261,7 @@ void declare(Measures<Sql>& measures) {
   measures.final_value("moved_share", "", &Sql::moved)
       .unit(QuantityKind::kRatio)
       .of_run(0)
-      .help("keys that the last resharding gave another shard, as a share");
+      .help("keys that the last resharding gave another shard or rewrote, as a share");
   measures.final_value("moving", "", &Sql::moving)
       .unit(QuantityKind::kRatio)
       .of_run(0)
