@@ -133,7 +133,8 @@ const LeverMove* weakening(const Lever& old, const Lever* now) {
 
 std::optional<Finding> refused_overload(const RunResult& result) {
   for (const Finding& finding : assess(result)) {
-    if (finding.kind != FindingKind::kLaterMiss &&  // the row of its objective has that
+    // These two have the row of an objective.
+    if (finding.kind != FindingKind::kLaterMiss && finding.kind != FindingKind::kWrongAnswers &&
         verdict_of(finding.kind, Standard::kChange) != Verdict::kMet) {
       return finding;
     }

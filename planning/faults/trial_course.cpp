@@ -309,7 +309,8 @@ Verdict TrialCourse::verdict(const RunResult& result) const {
     return judge_trial(result).verdict;
   }
   // The consumers of a backlog are full until it has drained.
-  RunResult others{.overloads = result.overloads,
+  RunResult others{.notices = result.notices.only(NoticeCode::kWrongAnswers),
+                   .overloads = result.overloads,
                    .really_failed_at = result.really_failed_at,
                    .expectations = result.expectations};
   std::erase_if(others.expectations, [&](const ExpectationResult& one) {

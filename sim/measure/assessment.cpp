@@ -9,6 +9,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/answers_unit.h"
 #include "sim/measure/result_queries.h"
 #include "sim/stats/fullness.h"
 
@@ -35,6 +36,7 @@ constexpr VerdictRow kVerdictTable[] = {
     {FindingKind::kIntendedRejection, {kFine, kFine, kFine, kFine, kFine, kMiss}},
     {FindingKind::kFullPart,          {kFine, kFine, kFine, kFine, kMiss, kMiss}},
     {FindingKind::kNearlyFullPart,    {kFine, kFine, kFine, kFine, kOpen, kMiss}},
+    {FindingKind::kWrongAnswers,      {kMiss, kMiss, kMiss, kMiss, kMiss, kFine}},
     {FindingKind::kLaterMiss,         {kOpen, kOpen, kOpen, kMiss, kMiss, kOpen}},
     {FindingKind::kRealFailure,       {kFine, kFine, kFine, kMiss, kMiss, kFine}},
 };
@@ -86,6 +88,28 @@ ExpectationResult stability_line(const RunResult& result, const Overload& overlo
               owner_of_resource(result, overload.address, overload.resource))};
 }
 
+/// Null unless the notice is that of a finding kWrongAnswers.
+const double* unexpected_answers_in(const Notice& notice) {
+  const NoticeValue* const count = find_in(notice.values, kUnexpectedAnswers, &NoticeValue::name);
+  return notice.code == NoticeCode::kWrongAnswers && count != nullptr
+             ? std::get_if<double>(&count->value)
+             : nullptr;
+}
+
+ExpectationResult promise_line(const Notice& notice, double wrong) {
+  const std::string measure = fmt::format("wrong_answers({})", notice.subject);
+  return {.text = measure + " == 0",
+          .position = notice.position,
+          .value = wrong,
+          .comparison = "==",
+          .unit = std::string(kAnswersUnit),
+          .verdict = Verdict::kMissed,
+          .reason = fmt::format("no objective allows these wrong answers; if some are intended, "
+                                "add one such as wrong_share({}) < 1%",
+                                notice.subject),
+          .measure = {.text = measure, .function = "wrong_answers", .target = notice.subject}};
+}
+
 }  // namespace
 
 std::optional<FullPart> full_part(const RunResult& result) {
@@ -133,6 +157,9 @@ Assessment assess(const RunResult& result) {
     if (notice.code == NoticeCode::kLaterOverload) {
       findings.push_back({FindingKind::kLaterMiss, notice.subject});
     }
+    if (unexpected_answers_in(notice) != nullptr) {
+      findings.push_back({FindingKind::kWrongAnswers, notice.subject});
+    }
   }
   if (result.really_failed_at) {
     findings.push_back({FindingKind::kRealFailure});
@@ -165,6 +192,13 @@ std::vector<ExpectationResult> verdict_lines(const RunResult& result) {
   if (const auto overload = std::ranges::find_if(result.overloads, leaves_it_open);
       overload != result.overloads.end() && worst_of_objectives(result) == Verdict::kMet) {
     lines.push_back(stability_line(result, *overload));
+  }
+  for (const Notice& notice : result.notices.all) {
+    if (const double* const wrong = unexpected_answers_in(notice);
+        wrong != nullptr &&
+        verdict_of(FindingKind::kWrongAnswers, result.standard) == Verdict::kMissed) {
+      lines.push_back(promise_line(notice, *wrong));
+    }
   }
   if (result.really_failed_at) {
     lines.push_back({.text = "the real system",

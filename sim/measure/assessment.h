@@ -21,6 +21,7 @@ enum class FindingKind : std::uint8_t {
   kIntendedRejection,  ///< A limiter is full at the written load, and the objectives allow that.
   kFullPart,           ///< A resource is always busy, but has no growing backlog.
   kNearlyFullPart,     ///< Its queue needs longer than a run to build up.
+  kWrongAnswers,       ///< A checker has found some that no objective or claim allows.
   kLaterMiss,          ///< An objective holds only for the written time.
   kRealFailure,        ///< The real system has missed the objectives at this load.
 };
@@ -33,6 +34,9 @@ struct Finding {
 };
 
 using Assessment = std::vector<Finding>;
+
+/// The value of a checker's notice that counts, for one run, the answers of such a finding.
+inline constexpr std::string_view kUnexpectedAnswers = "unexpected";
 
 /// Reads only the recorded facts of the result, so it also works for a stretch of a run.
 [[nodiscard]] Assessment assess(const RunResult& result);

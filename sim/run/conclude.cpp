@@ -10,7 +10,6 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/run_states.h"
 #include "sim/measure/verdicts.h"
@@ -18,6 +17,7 @@
 #include "sim/model/assumptions.h"
 #include "sim/model/space_needs.h"
 #include "sim/run/bottleneck.h"
+#include "sim/run/broken_promises.h"
 #include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/compared_values.h"
@@ -38,17 +38,6 @@
 namespace napkin {
 
 namespace {
-
-void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
-  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
-    ExpectationResult& objective = result.expectations[index];
-    if (plan.expectations[index].measure.function == kHistoryMeasure && !objective.value) {
-      objective.reason = result.complete ? "the history could not be judged: too many calls "
-                                           "overlap, or the store keeps too little of it"
-                                         : "the history was not checked";
-    }
-  }
-}
 
 /// For a run whose values prove nothing.
 void withdraw_verdicts(const std::string& reason, RunResult& result) {
@@ -303,6 +292,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   judge_expectations(plan.expectations, replications, result);
   add_spreads(plan.expectations, replications, result);
   explain_unjudged_histories(plan, result);
+  note_unexpected_answers(plan, result);
   judge_validity(plan, replications, result);
   judge_unseen_lumps(plan, replications, result);
   judge_claims(plan.claims, replications, result);
