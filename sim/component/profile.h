@@ -179,6 +179,7 @@ struct Profile {
     double reply_passed = 0;   ///< the share of the operation's replies that have its reply's size
     bool has_unknown_bytes = false;  ///< a formula gives them, and not the size of a reply
     double written_times = 1;        ///< as for `Work`
+    bool needs_row = false;          ///< after "not found", the request ends without success
   };
 
   /// Steps that one request repeats, or does at the same time.
@@ -278,6 +279,13 @@ struct Profile {
     bool has_even_arrivals = false;  ///< together with the other sources of its component
   };
 
+  /// A store that starts without data, and that nobody would only read.
+  struct EmptyStart {
+    std::string read;   ///< an operation
+    std::string write;  ///< likewise
+    std::string key;    ///< that gives it data from the start
+  };
+
   /// The items of the price list that a provider charges.
   struct Charges {
     struct Requests {
@@ -349,6 +357,10 @@ struct Profile {
   std::optional<Duration> quiet_timeout{};
   /// Components whose rows its data refers to from the start.
   std::vector<PartReference> rows_of{};
+  std::optional<EmptyStart> empty_start{};
+  /// Requests of users whose replies it compares with the writes of the run, and with no older
+  /// data.
+  std::vector<CallReference> checked_reads{};
 
   /// The operations of users that it measures, as results name them.
   std::vector<std::string> measured{};

@@ -95,6 +95,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kFillingCache, "filling_cache", NoticeWeight::kFinding},
     {NoticeCode::kUnsettledCache, "unsettled_cache", NoticeWeight::kFinding},
     {NoticeCode::kStatedHits, "stated_hits", NoticeWeight::kFinding},
+    {NoticeCode::kEmptyCache, "empty_cache", NoticeWeight::kFinding},
     {NoticeCode::kSpaceNeeded, "space_needed", NoticeWeight::kFinding},
     {NoticeCode::kLowLoadCpu, "low_load_cpu", NoticeWeight::kFinding},
     {NoticeCode::kRefusedEvent, "refused_event", NoticeWeight::kFinding},

@@ -66,6 +66,7 @@ enum class NoticeCode : std::uint8_t {
   kFillingCache,
   kUnsettledCache,
   kStatedHits,
+  kEmptyCache,
   kSpaceNeeded,
   kLowLoadCpu,
   kRefusedEvent,
