@@ -42,12 +42,15 @@ class FaultSum {
     trials_.run_side_by_side(damages.size(), [&](Trials& own, std::size_t index) {
       const FaultKind& kind = report_.kinds[index / 2];
       const HostFault manner = index % 2 == 0 ? HostFault::kCrash : HostFault::kPowerFailure;
-      damages[index] = damages_.measure(
-          own, {{.target = kind.addresses.front(), .manner = manner, .length = kind.keys.mttr}});
+      if (manner == HostFault::kCrash || kind.actions.empty()) {
+        damages[index] = damages_.measure(own, {kind.fault_at(0, manner, 0s, kind.keys.mttr)});
+      }
       return true;
     });
     for (std::size_t kind = 0; kind < report_.kinds.size(); ++kind) {
-      add_single(report_.kinds[kind], damages[2 * kind], damages[2 * kind + 1]);
+      const bool has_one_manner = !report_.kinds[kind].actions.empty();
+      add_single(
+          report_.kinds[kind], damages[2 * kind], damages[2 * kind + (has_one_manner ? 0 : 1)]);
     }
     add_pairs(is_brief);
     for (const Expectation& objective : objectives_) {
@@ -163,15 +166,12 @@ class FaultSum {
         Law::to_duration(1e9 * to_seconds(one.keys.mttr) * to_seconds(other.keys.mttr) / both);
     const Duration before = std::min(one.keys.mttr - overlap, singles_[pair.one].held);
     const Duration after = std::min(other.keys.mttr - overlap, singles_[pair.other].held);
-    const std::string& second = pair.one == pair.other ? one.addresses.back() : other.addresses[0];
-    const Damage damage = damages_.measure(trials_,
-                                           {{.target = one.addresses.front(),
-                                             .manner = manners_[pair.one],
-                                             .length = before + overlap},
-                                            {.target = second,
-                                             .manner = manners_[pair.other],
-                                             .at = before,
-                                             .length = overlap + after}});
+    const std::size_t second =
+        one.addresses.front() == other.addresses.front() ? other.addresses.size() - 1 : 0;
+    const Damage damage =
+        damages_.measure(trials_,
+                         {one.fault_at(0, manners_[pair.one], 0s, before + overlap),
+                          other.fault_at(second, manners_[pair.other], before, overlap + after)});
     LostSeconds lost = damage.lasting(overlap);
     const LostSeconds first_alone = singles_[pair.one].lasting(before + overlap);
     const LostSeconds second_alone = singles_[pair.other].lasting(overlap + after);

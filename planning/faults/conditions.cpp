@@ -229,9 +229,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       suspects_.emplace(suspect_of(*test.failure), test.is_silent);
       return test.after;
     }
-    // The search has chosen this fault, and an idle server of one fleet says nothing about another.
-    trials_.keep(
-        test.notices.only([](const Notice& one) { return one.code != NoticeCode::kIdleFault; }));
+    trials_.keep(test.notices);
     if (passed != nullptr) {
       passed->insert({test.name, test.is_for_good ? for_good(test.name) : test.name});
     }

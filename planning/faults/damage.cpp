@@ -13,6 +13,7 @@
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
+#include "sim/spec/address_book.h"
 #include "sim/stats/outage.h"
 
 namespace napkin::planning {
@@ -145,7 +146,9 @@ Damage DamageTrials::observe(Trials& trials, const Schedule& schedule) const {
   const auto [since, until] = overlap_of(schedule.faults);
   const Duration cut = until - since - schedule.held;
   Time last = start;
+  const AddressBook book(plan_);
   const Experiment experiment{collected(schedule.faults, [&](Fault fault) {
+    fault.is_at_place = book.is_place(parse_address(fault.target).value_or(Address()));
     fault.at += start;
     fault.length = *fault.length - cut;
     last = std::max(last, fault.at + *fault.length);

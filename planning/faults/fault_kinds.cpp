@@ -10,7 +10,11 @@
 
 #include "planning/faults/failure_cases.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/model/system_model.h"
+#include "sim/spec/address_book.h"
+#include "sim/spec/random_faults.h"
+#include "sim/yaml/yaml_text.h"
 
 namespace napkin::planning {
 
@@ -115,7 +119,87 @@ void add_place_faults(const ScenarioPlan& plan,
   }
 }
 
+/// The keys of an entry without its times. `instance` replaces the target, unless it is empty.
+std::string action_at(const TimelineEntry& entry, const std::string& instance) {
+  const std::string& verb = entry.kind->name();
+  const Node target = entry.node.at(verb);
+  std::string action = verb + ": " +
+                       (instance.empty()   ? yaml_text(target)
+                        : target.is_list() ? "[\"" + instance + "\"]"
+                                           : "\"" + instance + "\"");
+  for (const NodeEntry& key : entry.node.entries()) {
+    if (key.key != verb && !is_among(key.key, "mtbf mttr for") && !key.value.is_null()) {
+      action += ", " + key.key + ": " + yaml_text(key.value);
+    }
+  }
+  return action;
+}
+
+/// A `kill` replaces the default rate of a whole component, and yields to `planning.faults`.
+void add_random_faults(const TimelineEntry& entry,
+                       const ScenarioPlan& plan,
+                       const RunResult& healthy,
+                       std::vector<FaultKind>& kinds) {
+  const RandomFault fault = random_fault_of(entry, plan);
+  const FaultKind base{.name = entry.describe(),
+                       .component = {},
+                       .addresses = {entry.verb->target()},
+                       .keys = {fault.mtbf, fault.length},
+                       .actions = {action_at(entry, "")},
+                       .is_moment = fault.is_moment};
+  if (fault.instances.empty()) {
+    kinds.push_back(base);
+    return;
+  }
+  const SystemModel model(plan);
+  const bool kills = entry.kind->name() == "kill";
+  const bool falls_silent = kills && !entry.node.at("power_fails") &&
+                            AddressBook(plan).is_place(*parse_address(entry.verb->target()));
+  for (const RandomFault::Instances& hit : fault.instances) {
+    const std::string& name = hit.part->name;
+    const auto is_stated = [&name](const FaultKind& one) {
+      return one.component == name && !one.is_default && one.actions.empty();
+    };
+    if ((kills && std::ranges::any_of(kinds, is_stated)) ||
+        find_in(healthy.components, name, &ComponentResult::name) == nullptr) {
+      continue;
+    }
+    std::erase_if(kinds, [&](const FaultKind& one) {
+      return kills && hit.share == 1 && one.component == name && one.is_default;
+    });
+    FaultKind own = base;
+    own.name = hit.share > 0 ? name : hit.count > 1 ? entry.verb->target() : hit.first;
+    own.component = name;
+    own.addresses = {hit.first};
+    own.count = own.shards = hit.count;
+    std::vector<FaultKind> added;
+    if (hit.share > 0) {
+      own.shards = 1;
+      add_instance_faults(model.of(*hit.part), healthy, std::move(own), added);
+    } else {
+      added.push_back(std::move(own));
+    }
+    for (FaultKind& kind : added) {
+      kind.name = entry.describe(kind.name);
+      kind.count *= hit.share > 0 ? hit.share : 1;
+      kind.actions = collected(kind.addresses, [&](const std::string& address) {
+        return action_at(entry, address) + (falls_silent ? ", power_fails: true" : "");
+      });
+      kinds.push_back(std::move(kind));
+    }
+  }
+}
+
 }  // namespace
+
+Fault FaultKind::fault_at(std::size_t index, HostFault manner, Time at, Duration length) const {
+  return {.target = addresses.at(index),
+          .manner = manner,
+          .at = at,
+          .length = length,
+          .written = actions.empty() ? "" : actions.at(index),
+          .is_moment = is_moment};
+}
 
 std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan, const RunResult& healthy) {
   const WrittenFaults written = planning_keys(plan).faults;
@@ -135,6 +219,13 @@ std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan, const RunResult& he
                            .keys = own == written.end() ? kInstanceFaults : own->second,
                            .is_default = own == written.end()},
                           kinds);
+    }
+  }
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    // With `until`, the faults are a phase of the run, and say nothing about a month.
+    if (const VerbTraits& verb = entry.kind->traits;
+        entry.when.mtbf && !entry.when.until && !verb.is_planned && verb.harm != Harm::kRepairs) {
+      add_random_faults(entry, plan, healthy, kinds);
     }
   }
   add_place_faults(plan, written, kinds);

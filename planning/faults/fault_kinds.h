@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/spec/fault.h"
 #include "sim/spec/planning_keys.h"
 #include "sim/stats/run_result.h"
 
@@ -23,6 +24,12 @@ struct FaultKind {
   double weight = 1;
   FaultKeys keys{};
   bool is_default = false;  ///< the scenario gives no rate
+  /// For a random fault of the timeline, its action at each of the addresses. Else empty.
+  std::vector<std::string> actions{};
+  bool is_moment = false;
+
+  /// The fault of the address with this index. A fault of the timeline keeps its own manner.
+  [[nodiscard]] Fault fault_at(std::size_t index, HostFault manner, Time at, Duration length) const;
 
   /// Of one instance.
   [[nodiscard]] double faults_per_second() const { return 1 / to_seconds(keys.mtbf + keys.mttr); }
@@ -30,7 +37,8 @@ struct FaultKind {
   [[nodiscard]] double share_down() const { return to_seconds(keys.mttr) * faults_per_second(); }
 };
 
-/// Leaves out the parts that never fail.
+/// Those of `planning.faults`, the random faults of the timeline, and defaults for the rest. Leaves
+/// out the parts that never fail.
 [[nodiscard]] std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan,
                                                  const RunResult& healthy);
 

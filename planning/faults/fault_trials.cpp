@@ -226,8 +226,12 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
                              const std::vector<std::string>& further,
                              bool confirms) {
   FaultTrial trial;
+  const AddressBook book(plan_);
   trial.experiment = {collected(failure.addresses, [&](const std::string& address) {
-    return Fault{address, manner, failure_time_};
+    return Fault{.target = address,
+                 .manner = manner,
+                 .at = failure_time_,
+                 .is_at_place = book.is_place(parse_address(address).value_or(Address()))};
   })};
   try {
     run_trial(failure, further, confirms, trial);

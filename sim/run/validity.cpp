@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -16,8 +15,8 @@
 #include "sim/model/traffic.h"
 #include "sim/run/intentions.h"
 #include "sim/run/total_workers.h"
+#include "sim/run/untested_faults.h"
 #include "sim/spec/timeline_entry.h"
-#include "sim/timeline/timeline.h"
 
 namespace napkin {
 
@@ -84,67 +83,6 @@ void judge_timeline(const ScenarioPlan& plan, RunResult& result) {
                           missed.text + " " + missed.reason,
                           missed.position});
     }
-  }
-}
-
-/// A random fault may not have come.
-void note_absent_faults(const std::vector<TimelineEntry>& timeline,
-                        std::span<const RunResult> replications,
-                        RunResult& result) {
-  std::set<std::size_t> begun;
-  for (const RunResult& one : replications) {
-    for (const TimelineEvent& event : one.timeline) {
-      if (!event.name.empty()) {
-        begun.insert(event.entry);
-      }
-    }
-  }
-  for (std::size_t index = 0;
-       index < timeline.size() && result.timeline.size() < Timeline::kEventsOfAllMax;
-       ++index) {
-    if (const TimelineEntry& entry = timeline[index]; entry.when.mtbf && !begun.contains(index)) {
-      result.notices.add(
-          {NoticeCode::kUnjudged,
-           "the fault of " + entry.verb->target(),
-           entry.describe() +
-               " came in no run; make run.duration longer than its mtbf, or write at",
-           position_of(entry.mark())});
-    }
-  }
-}
-
-/// A fault that has changed nothing in any run was not survived. Before the first fault, a repair
-/// was probably meant as one.
-void note_idle_faults(const std::vector<TimelineEntry>& timeline,
-                      std::span<const RunResult> replications,
-                      RunResult& result) {
-  std::map<std::size_t, const TimelineEvent*> idle;  // by entry; null if it has acted
-  Time first_fault = kTimeMax;
-  for (const RunResult& one : replications) {
-    for (const TimelineEvent& event : one.timeline) {
-      if (!event.happened) {
-        continue;
-      }
-      const TimelineEvent*& known = idle.try_emplace(event.entry, &event).first->second;
-      known = event.idle_because.empty() ? nullptr : known;
-      if (event.is_fault() && event.verb.harm != Harm::kRepairs) {
-        first_fault = std::min(first_fault, event.since);
-      }
-    }
-  }
-  constexpr int kNoticesMax = 10;
-  int notices = 0;
-  for (const auto& [index, event] : idle) {
-    if (event == nullptr || !result.complete || ++notices > kNoticesMax) {
-      continue;
-    }
-    const bool is_spare = event->verb.harm == Harm::kRepairs && event->since >= first_fault;
-    const TimelineEntry& entry = timeline.at(index);
-    result.notices.add(is_spare ? NoticeCode::kNoEffect : NoticeCode::kIdleFault,
-                       entry.describe(),
-                       worded("\"{event}\" changed nothing: {reason}",
-                              {{"event", entry.describe()}, {"reason", event->idle_because}}),
-                       position_of(entry.mark()));
   }
 }
 
@@ -336,8 +274,7 @@ void judge_validity(const ScenarioPlan& plan,
   forget_notices_without_objective(plan, result);
   result.timeline = events_of_all(replications);
   judge_timeline(plan, result);
-  note_absent_faults(plan.keys.timeline, replications, result);
-  note_idle_faults(plan.keys.timeline, replications, result);
+  note_untested_faults(plan, replications, result);
   note_unconnected_targets(plan, result);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/component/machines.h"
 
 namespace napkin {
 
@@ -112,6 +113,17 @@ bool AddressBook::is_in_region(const Address& address) const {
          std::ranges::any_of(plan_.regions, [&address](const auto& region) {
            return region.name == address.root();
          });
+}
+
+bool AddressBook::is_place(const Address& address) const {
+  if (address.empty()) {
+    return false;
+  }
+  const std::vector<const ScenarioPlan::Part*> parts = find_parts(address);
+  return parts.empty() ? is_in_region(address)
+                       : std::ranges::all_of(parts, [](const ScenarioPlan::Part* part) {
+                           return part->kind == Machines::kKind;
+                         });
 }
 
 std::optional<Mistake> AddressBook::complete(Address& address) const {

@@ -26,6 +26,9 @@ class AddressBook {
   /// True if the address starts with a region and does not name a component.
   [[nodiscard]] bool is_in_region(const Address& address) const;
 
+  /// True if the address names a region, a zone or machines.
+  [[nodiscard]] bool is_place(const Address& address) const;
+
   /// The largest number of instances, with those that a controller or the timeline adds. The
   /// largest integer if the timeline adds some repeatedly.
   [[nodiscard]] std::int64_t instances_of(const ScenarioPlan::Part& part,

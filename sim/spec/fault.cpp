@@ -29,6 +29,9 @@ bool is_planned_entry(const Node& entry) {
 
 std::string Fault::action() const {
   using enum HostFault;
+  if (!written.empty()) {
+    return written;
+  }
   static constexpr std::pair<HostFault, const char*> kActions[] = {
       {kCrash, R"(kill: "{0}")"},
       {kPowerFailure, R"(kill: "{0}", power_fails: true)"},
@@ -47,7 +50,8 @@ std::string Fault::action() const {
       {kRestartInPlace, R"(crash: "{0}")"},
       {kNarrowLink, R"(degrade: ["{0}"], bandwidth: {2})"}};
   const auto* const row = find_in(kActions, manner, [](const auto& one) { return one.first; });
-  return fmt::format(fmt::runtime(row->second), target, other, amount);
+  return fmt::format(fmt::runtime(row->second), target, other, amount) +
+         (is_at_place && manner == kCrash ? ", power_fails: false" : "");
 }
 
 std::string entry_text(Time at, std::optional<Duration> length, const std::string& action) {
@@ -59,7 +63,7 @@ std::string entry_text(Time at, std::optional<Duration> length, const std::strin
 
 KeyChange Experiment::as_change() const {
   const std::vector<std::string> entries = collected(faults, [](const Fault& fault) {
-    return entry_text(fault.at, fault.length, fault.action());
+    return entry_text(fault.at, fault.is_moment ? std::nullopt : fault.length, fault.action());
   });
   return {"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
 }

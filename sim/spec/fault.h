@@ -20,6 +20,10 @@ struct Fault {
   std::optional<Duration> length{};  ///< nothing: it never ends
   std::string other{};               ///< an address
   std::string amount{};              ///< a speed, a delay or a share, as in a scenario
+  /// A `kill` of a place is silent unless its entry says otherwise, which `kCrash` then does.
+  bool is_at_place = false;
+  std::string written{};   ///< the action of a scenario's own entry; it replaces the manner
+  bool is_moment = false;  ///< its entry has no `for`, and `length` only reserves the time
 
   /// The keys of its entry in a timeline, without the times: `kill: "web[2]"`.
   [[nodiscard]] std::string action() const;

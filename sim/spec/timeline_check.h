@@ -39,6 +39,9 @@ class TimelineCheck {
   /// True if the address names a whole region.
   [[nodiscard]] bool is_region(const Address& address) const;
 
+  /// True if the address names a region, a zone or machines.
+  [[nodiscard]] bool is_place(const Address& address) const { return book_.is_place(address); }
+
   /// The components that an address names as a whole.
   [[nodiscard]] Parts find_components(const Node& at, const Address& address) const;
 

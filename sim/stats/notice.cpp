@@ -63,7 +63,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kLaterGap},
     {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kUnknown},
     {NoticeCode::kTipping, "tipping", NoticeWeight::kLaterGap},
-    {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kMixed},
+    {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kGap},
     {NoticeCode::kFewMisses, "few_misses", NoticeWeight::kUnknown},
     {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kMixed},
     {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kLaterGap},

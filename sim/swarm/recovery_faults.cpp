@@ -31,7 +31,8 @@ bool has_servers(const Component& component) {
 }  // namespace
 
 RecoveryFaults::RecoveryFaults(const ScenarioPlan& plan,
-                               const std::vector<std::unique_ptr<Component>>& components) {
+                               const std::vector<std::unique_ptr<Component>>& components)
+    : book_(plan) {
   for (std::size_t index = 0; index < components.size(); ++index) {
     const Component& component = *components[index];
     if (!has_servers(component)) {
@@ -114,7 +115,9 @@ std::vector<TrialEvent> RecoveryFaults::draw_passing(const FaultPeriod& period,
     const std::string target =
         loses_disk ? draw_host(*one_of(parts_, random), true, random) : draw_target(random);
     const std::string other = draw_target(random);
-    TrialEvent& event = events.emplace_back(draw_fault(fault, target, other, random));
+    const bool is_at_place = book_.is_place(parse_address(target).value_or(Address()));
+    TrialEvent& event = events.emplace_back(draw_fault(
+        {.target = target, .manner = fault, .other = other, .is_at_place = is_at_place}, random));
     event.at = draw_time(period.begin, period.end, random);
     if (fault != HostFault::kRestartInPlace) {
       const Duration longest = period.end - event.at;
@@ -138,7 +141,8 @@ TrialEvent RecoveryFaults::draw_lasting(const Loss& loss,
     faults.insert(faults.end(), {HostFault::kPause, HostFault::kIsolation});
   }
   const HostFault fault = one_of(faults, random);
-  TrialEvent event = draw_fault(fault, loss.target, {}, random);
+  TrialEvent event =
+      draw_fault({.target = loss.target, .manner = fault, .is_at_place = loss.is_zone}, random);
   event.name =
       fmt::format("{} {}", loss.is_silent ? "silent" : "dead", loss.is_zone ? "zone" : "host");
   event.name += " for good";

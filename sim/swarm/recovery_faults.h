@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/component/component.h"
+#include "sim/spec/address_book.h"
 #include "sim/swarm/trial_event.h"
 
 namespace napkin {
@@ -43,6 +44,7 @@ class RecoveryFaults {
   void add_losses(const std::string& target, const std::vector<const Host*>& hosts, bool is_zone);
   [[nodiscard]] std::string draw_target(RandomStream& random) const;
 
+  AddressBook book_;
   std::vector<const ScenarioPlan::Part*> parts_;  // with servers
   std::vector<std::string> places_;               // zones and regions
   std::vector<Loss> losses_;

@@ -8,7 +8,6 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/spec/fault.h"
 
 namespace napkin {
 
@@ -101,7 +100,7 @@ class FaultSchedule {
     const FaultRow& row = *one_of(rows_, random_);
     const std::string host = draw_host(part_, tolerance_.roles, random_);
     const std::string other = draw_host(part_, tolerance_.roles, random_);
-    return napkin::draw_fault(row.fault, host, other, random_);
+    return napkin::draw_fault({.target = host, .manner = row.fault, .other = other}, random_);
   }
 
   const ScenarioPlan::Part& part_;
@@ -132,14 +131,10 @@ std::string draw_host(const ScenarioPlan::Part& part, bool has_roles, RandomStre
   return address;
 }
 
-TrialEvent draw_fault(HostFault fault,
-                      const std::string& target,
-                      const std::string& other,
-                      RandomStream& random) {
-  const FaultRow& row = *std::ranges::find(fault_table(), fault, &FaultRow::fault);
-  const std::string& amount = one_of(row.amounts, random);
-  const Fault drawn{.target = target, .manner = fault, .other = other, .amount = amount};
-  return {.name = row.name, .action = drawn.action(), .fault = fault};
+TrialEvent draw_fault(Fault fault, RandomStream& random) {
+  const FaultRow& row = *std::ranges::find(fault_table(), fault.manner, &FaultRow::fault);
+  fault.amount = one_of(row.amounts, random);
+  return {.name = row.name, .action = fault.action(), .fault = fault.manner};
 }
 
 void limit_partitions(std::vector<TrialEvent>& events) {

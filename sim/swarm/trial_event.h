@@ -6,6 +6,7 @@
 
 #include "sim/component/tolerance.h"
 #include "sim/random/random.h"
+#include "sim/spec/fault.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin {
@@ -44,12 +45,8 @@ struct FaultPeriod {
                                     bool has_roles,
                                     RandomStream& random);
 
-/// A fault of `target` with a random amount, and without its times. `other` is the second side of a
-/// partition.
-[[nodiscard]] TrialEvent draw_fault(HostFault fault,
-                                    const std::string& target,
-                                    const std::string& other,
-                                    RandomStream& random);
+/// This fault with a random amount, and without its times.
+[[nodiscard]] TrialEvent draw_fault(Fault fault, RandomStream& random);
 
 /// Removes the last partitions if there are more than a timeline can contain.
 void limit_partitions(std::vector<TrialEvent>& events);

@@ -48,7 +48,7 @@ class HostVerb : public TimelineVerb {
  public:
   Address hosts;
 
-  void check(const Node& given, TimelineCheck& check) final { check.complete(given, hosts); }
+  void check(const Node& given, TimelineCheck& check) override { check.complete(given, hosts); }
 
   [[nodiscard]] std::string target() const final { return hosts.text(); }
 

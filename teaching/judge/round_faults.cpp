@@ -55,9 +55,10 @@ class FaultWriter {
     std::vector<Fault> faults;
     for (const ScenarioPlan::Part* const part : design_) {
       const bool delivers = !part->plan.profile.measured_in_background.empty();
-      faults =
-          joined(std::move(faults),
-                 loss_of(part->name, delivers ? parts_behind(*part) : std::vector<std::string>()));
+      faults = joined(std::move(faults),
+                      loss_of(part->name,
+                              delivers ? parts_behind(*part) : std::vector<std::string>(),
+                              HostFault::kPowerFailure));
     }
     return {"all servers", "", faults};
   }
@@ -184,14 +185,16 @@ class FaultWriter {
     });
   }
 
+  /// `passing` is the manner of a loss that ends. As in a timeline, a dead zone is always silent.
   [[nodiscard]] std::vector<Fault> loss_of(const std::string& target,
-                                           std::vector<std::string> unreached) const {
+                                           std::vector<std::string> unreached,
+                                           HostFault passing = HostFault::kCrash) const {
     unreached.resize(loss_.lag > Duration::zero() ? unreached.size() : 0);
     std::vector<Fault> faults = collected(unreached, [&](const std::string& other) {
       return Fault{target, HostFault::kOneWayPartition, loss_.at - loss_.lag, loss_.lag, other};
     });
     faults.push_back(
-        {target, loss_.length ? HostFault::kCrash : HostFault::kLostDisk, loss_.at, loss_.length});
+        {target, loss_.length ? passing : HostFault::kLostDisk, loss_.at, loss_.length});
     return faults;
   }
 

@@ -4,18 +4,26 @@ namespace napkin {
 namespace {
 
 struct Kill final : HostVerb {
-  bool power_fails = false;
+  std::optional<bool> power_fails;  // `check` gives it a value
   bool disk_lost = false;
 
+  /// A dead place has no operating system left that could refuse a connection.
+  void check(const Node& given, TimelineCheck& check) override {
+    HostVerb::check(given, check);
+    power_fails = power_fails.value_or(check.is_place(hosts));
+  }
+
+  [[nodiscard]] bool is_silent() const { return power_fails.value_or(false); }
+
   void start(Host& host) const override {
-    host.crash(power_fails ? CrashManner::kPowerFails : CrashManner::kProcessDies,
+    host.crash(is_silent() ? CrashManner::kPowerFails : CrashManner::kProcessDies,
                disk_lost ? DiskFate::kLost : DiskFate::kKept);
   }
 
   void end(Host& host) const override { host.restart(); }
 
   [[nodiscard]] EventWords words() const override {
-    return {.manner = power_fails ? "" : "refused connections"};
+    return {.manner = is_silent() ? "" : "refused connections"};
   }
 
   [[nodiscard]] PlaceEffect on_places() const override { return {true, "restart"}; }
@@ -34,8 +42,9 @@ struct Kill final : HostVerb {
 void declare(Declaration<Kill>& keys) {
   keys.address<Address>("kill", &Kill::hosts).required().help("hosts that crash, such as api[2]");
   keys.boolean("power_fails", &Kill::power_fails)
-      .otherwise("false")
-      .help("connections are not reset, so callers wait for their timeout");
+      .help(
+          "connections are not reset, so callers wait for their timeout; default: true for a zone, "
+          "a region or a machine, and false for the servers of a component");
   keys.boolean("disk_lost", &Kill::disk_lost).otherwise("false").help("data on disk is lost too");
 }
 
