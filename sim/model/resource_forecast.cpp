@@ -241,8 +241,7 @@ class Forecaster {
     return rates;
   }
 
-  /// Follows the keys that calls pass on. The busiest row stands for its store. `add_hottest_row`
-  /// covers the stated rows.
+  /// Follows the keys that calls pass on. The busiest row stands for its store.
   void add_row_locks() {
     constexpr int kCallsDeep = 32;
     KeyRates locked;
@@ -252,8 +251,7 @@ class Forecaster {
       for (const auto& [row, rate] : std::exchange(rates, {})) {
         const Traffic::Operation& operation = traffic_.operations()[row.first];
         double& most = busiest[operation.part->name];
-        const bool is_stated = row.second < static_cast<double>(operation.profile->stated_rows);
-        most = std::max(most, locked[row] += operation.profile->locks_row && !is_stated ? rate : 0);
+        most = std::max(most, locked[row] += operation.profile->locks_row ? rate : 0);
         for (const Traffic::Callee& callee : operation.callees) {
           if (const Profile::Call& call = operation.profile->calls[callee.call]; call.passes_key) {
             rates[{callee.operation, row.second}] += rate * callee.calls;
@@ -265,8 +263,20 @@ class Forecaster {
       const ScenarioPlan::Part& part = *plan_.find_part(name);
       if (const auto* const lock =
               find_in(part.plan.profile.limits, Use::kNamedRow, &Profile::Limit::use)) {
-        add(resource_of(part, *lock), "", {rate}, HoldTime{lock->each});
+        add_named_row(resource_of(part, *lock), rate, lock->each);
       }
+    }
+  }
+
+  /// The row competes with the most popular stated one, which may be the same.
+  void add_named_row(const ResourceForecast& lock, double rate, double hold_ns) {
+    constexpr double kRounding = 1.001;
+    std::erase_if(sums_, [&](const auto& sum) {
+      return sum.second.name == lock.name && sum.second.requests_per_second <= kRounding * rate;
+    });
+    const auto is_same = [&lock](const auto& sum) { return sum.second.name == lock.name; };
+    if (std::ranges::none_of(sums_, is_same)) {
+      add(lock, "", {rate}, HoldTime{hold_ns});
     }
   }
 

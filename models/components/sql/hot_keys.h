@@ -9,7 +9,7 @@
 
 namespace napkin::components {
 
-/// Tells from a sample of the writes without a lock whether a lock would be over half busy.
+/// Tells from a sample of the writes without a lock how busy the lock of the hottest key would be.
 class HotKeys {
  public:
   /// Counts a write. True if it belongs to the sample. The period is a prime number, so that it
@@ -25,12 +25,16 @@ class HotKeys {
     last_ = std::max(last_, arrived);
     rows_.push_back(row);
     if (rows_.size() >= kBatch && last_ - first_ >= 1s) {
-      was_hot_ = is_hot();
+      busiest_ = busy();
       rows_.clear();
     }
   }
 
-  [[nodiscard]] bool is_hot() const {
+  /// The time for which a write would hold the lock.
+  [[nodiscard]] Duration hold() const { return hold_; }
+
+  /// The share of the time, in the worst stretch of the run. It may exceed 1.
+  [[nodiscard]] double busy() const {
     constexpr std::int64_t kBeyondChance = 16;
     std::vector<std::uint64_t> rows = rows_;
     std::ranges::sort(rows);
@@ -40,8 +44,9 @@ class HotKeys {
       most = std::max<std::int64_t>(most, next - row);
       row = next;
     }
-    const double busy = static_cast<double>(most * kPeriod) * to_seconds(hold_);
-    return was_hot_ || (most >= kBeyondChance && 2 * busy > to_seconds(last_ - first_));
+    const double held = static_cast<double>(most * kPeriod) * to_seconds(hold_);
+    const double span = to_seconds(std::max<Duration>(last_ - first_, 1ms));
+    return std::max(busiest_, most >= kBeyondChance ? held / span : 0);
   }
 
  private:
@@ -54,7 +59,7 @@ class HotKeys {
   Time last_{0};
   Duration fastest_ = Duration::max();
   Duration hold_{0};
-  bool was_hot_ = false;
+  double busiest_ = 0;
 };
 
 }  // namespace napkin::components

@@ -7,8 +7,8 @@
 #include "models/algorithms/hash/mix.h"
 #include "models/components/sql/options.h"
 #include "sim/base/ranges.h"
-#include "sim/net/model_path.h"
 #include "sim/station/signal.h"
+#include "sim/stats/notice.h"
 
 namespace napkin::components {
 
@@ -207,11 +207,29 @@ ResourceState RowLocks::state(Time now) const {
   return state;
 }
 
-/// Only the whole sample tells a hot key from chance, so the path is noted at the end.
-void RowLocks::report_notices(Notices&) const {
-  if (unlocked_.is_hot()) {
-    note_path(host_, "unlocked_hot_key");
+/// The tail of the times in an M/M/1 queue grows with 1 / (1 - load). For the 99.9th percentile,
+/// the factor is 7 mean times. Near the full load, the sample is too rough for that formula.
+void note_unlocked_writes(const std::string& store, const HotKeys& keys, Notices& notices) {
+  constexpr double kCalmLock = 0.2;
+  constexpr double kFullLock = 0.8;
+  constexpr double kTailFactor = 7;
+  const double busy = keys.busy();
+  if (busy < kCalmLock) {
+    return;
   }
+  const bool is_full = busy >= kFullLock;
+  notices.add_gap(
+      NoticeCode::kLimitGap,
+      store,
+      worded("The writes to the hottest key of {store} took no row lock, but would {effect}. State "
+             "its rows if they update one row, or set locks: none if they insert rows",
+             {{"store", store},
+              {"effect", is_full ? "keep it nearly always busy" : "sometimes wait for it"}}),
+      {.worsens = {std::string(is_full ? Risk::kCapacity : Risk::kLatency)},
+       .effect = "real updates of the hottest row of " + store + " would queue for its lock",
+       .component = store,
+       .seconds = is_full ? 0 : to_seconds(keys.hold()) * kTailFactor * busy / (1 - busy),
+       .remedy = "write rows if the writes are updates, or locks: none if they are inserts"});
 }
 
 }  // namespace napkin::components

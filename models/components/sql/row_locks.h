@@ -37,7 +37,7 @@ class RowLocks final : public HostResource, public WriteGuard {
 
   [[nodiscard]] bool is_limit() const override { return !loads_.empty(); }
 
-  void report_notices(Notices& notices) const override;
+  [[nodiscard]] const HotKeys& unlocked() const { return unlocked_; }
 
  private:
   class Transaction;
@@ -76,5 +76,8 @@ class RowLocks final : public HostResource, public WriteGuard {
   KeyLoads loads_{1};
   HotKeys unlocked_;
 };
+
+/// Adds a gap if the writes without a lock have a hot key. `keys` are those of the busiest server.
+void note_unlocked_writes(const std::string& store, const HotKeys& keys, Notices& notices);
 
 }  // namespace napkin::components

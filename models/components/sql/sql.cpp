@@ -199,6 +199,7 @@ void Sql::equip(StoreMember& member) {
         RowLocks::Store{rules(), tables_, named_rows_, options_.locks == Options::Locks::kAll});
     member.host().resources().push_back(locks);
     member.guard_writes(*locks);
+    unlocked_.push_back(&locks->unlocked());
   }
   if (!tables_.empty()) {
     member.hold([this] { return std::make_unique<Tables>(tables_); });
@@ -334,6 +335,10 @@ void Sql::report_notices(Notices& notices) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;
   ShardedStore::report_notices(notices);
+  if (!unlocked_.empty()) {
+    note_unlocked_writes(
+        name(), **std::ranges::max_element(unlocked_, {}, &HotKeys::busy), notices);
+  }
   if (has_left_replica_behind()) {
     notices.add(NoticeCode::kAdvice,
                 name(),

@@ -4,6 +4,7 @@
 #include <vector>  // vector
 
 #include "models/common/sharded_store/sharded_store.h"
+#include "models/components/sql/hot_keys.h"
 #include "models/components/sql/options.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/constant_keys.h"
@@ -91,6 +92,7 @@ class Sql final : public ShardedStore {
   Options options_;
   TableList tables_;
   OperationKeys named_rows_;
+  std::vector<const HotKeys*> unlocked_;  // by member; its host owns it
 
   /// The first row that a transaction changes decides about its shard.
   [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request,
