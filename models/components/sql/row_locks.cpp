@@ -209,11 +209,14 @@ ResourceState RowLocks::state(Time now) const {
 
 /// The tail of the times in an M/M/1 queue grows with 1 / (1 - load). For the 99.9th percentile,
 /// the factor is 7 mean times. Near the full load, the sample is too rough for that formula.
-void note_unlocked_writes(const std::string& store, const HotKeys& keys, Notices& notices) {
+void note_unlocked_writes(const std::string& store,
+                          const std::vector<const HotKeys*>& servers,
+                          Notices& notices) {
   constexpr double kCalmLock = 0.2;
   constexpr double kFullLock = 0.8;
   constexpr double kTailFactor = 7;
-  const double busy = keys.busy();
+  const auto hottest = std::ranges::max_element(servers, {}, &HotKeys::busy);
+  const double busy = hottest == servers.end() ? 0 : (*hottest)->busy();
   if (busy < kCalmLock) {
     return;
   }
@@ -228,7 +231,7 @@ void note_unlocked_writes(const std::string& store, const HotKeys& keys, Notices
       {.worsens = {std::string(is_full ? Risk::kCapacity : Risk::kLatency)},
        .effect = "real updates of the hottest row of " + store + " would queue for its lock",
        .component = store,
-       .seconds = is_full ? 0 : to_seconds(keys.hold()) * kTailFactor * busy / (1 - busy),
+       .seconds = is_full ? 0 : to_seconds((*hottest)->hold()) * kTailFactor * busy / (1 - busy),
        .remedy = "write rows if the writes are updates, or locks: none if they are inserts"});
 }
 

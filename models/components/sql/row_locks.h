@@ -77,7 +77,9 @@ class RowLocks final : public HostResource, public WriteGuard {
   HotKeys unlocked_;
 };
 
-/// Adds a gap if the writes without a lock have a hot key. `keys` are those of the busiest server.
-void note_unlocked_writes(const std::string& store, const HotKeys& keys, Notices& notices);
+/// Adds a gap if the writes without a lock have a hot key at one of these servers.
+void note_unlocked_writes(const std::string& store,
+                          const std::vector<const HotKeys*>& servers,
+                          Notices& notices);
 
 }  // namespace napkin::components

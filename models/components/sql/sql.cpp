@@ -335,10 +335,7 @@ void Sql::report_notices(Notices& notices) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;
   ShardedStore::report_notices(notices);
-  if (!unlocked_.empty()) {
-    note_unlocked_writes(
-        name(), **std::ranges::max_element(unlocked_, {}, &HotKeys::busy), notices);
-  }
+  note_unlocked_writes(name(), unlocked_, notices);
   if (has_left_replica_behind()) {
     notices.add(NoticeCode::kAdvice,
                 name(),
