@@ -1,14 +1,6 @@
 # Warnings for the limitations in docs/models/sql.md. docs/reference/product_files.md has the format.
 gaps:
   - what: >-
-      The writes took no row locks, but those to the hottest key would hold its lock for more than half of the time.
-      Set `locks: all` if they update one row, or `locks: none` if they insert rows.
-    kinds: [sql]
-    when: [unlocked_hot_key]
-    hides_limit: true
-    worsens: [capacity]
-    effect: real updates of the hottest row would queue for its lock
-  - what: >-
       Without `rows`, `tables` or `planning.data`, a server that has lost its disk copies only the writes of the run.
     kinds: [sql]
     when: [lost_disk and came_back and unsized and without rows and without tables]
