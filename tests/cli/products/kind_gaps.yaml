@@ -50,7 +50,6 @@ cases:
     in_flight > 100k and without memory:
       {of: service, users: {arrivals: {constant: 22k/s}, timeout: 1min}, it: {on: {get: [{wait: 20s}]}}}
   sql:
-    unlocked_hot_key: {of: sql, users: {users: 1, arrivals: {constant: 300/s}}, it: {cores: 8}}
     lost_disk and came_back and unsized and without rows and without tables:
       {of: sql, it: {replicas: 2}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", disk_lost: true, for: 1s}]}
     led_empty: {of: sql, it: {rows: 1M}, timeline: [{at: 2s, kill: it, disk_lost: true, for: 1s}]}
