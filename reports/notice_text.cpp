@@ -41,7 +41,7 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kUnjudged, "{0} was not judged in full"},
     {NoticeCode::kUnfinished, "the change of {0} has not ended, so its later steps are untested"},
     {NoticeCode::kLaterPhase, "the run ends before {0} has settled"},
-    {NoticeCode::kBestCaseLog, "{0} is a best case, and a real crash can lose writes"},
+    {NoticeCode::kBestCaseLog, "{0} is a best case, and the same fault can lose writes"},
     {NoticeCode::kGivenUp, "{0} gave up messages"},
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kProvider, "it assumes that the provider of {0} survives the fault"}};

@@ -68,7 +68,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kMixed},
     {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kLaterGap},
     {NoticeCode::kLaterPhase, "later_phase", NoticeWeight::kLaterGap},
-    {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kMixed},
+    {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kGap},
     {NoticeCode::kGivenUp, "given_up", NoticeWeight::kMixed},
     {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kUnknown},
     {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kGap},
