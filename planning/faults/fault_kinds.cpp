@@ -10,7 +10,7 @@
 
 #include "planning/faults/failure_cases.h"
 #include "sim/base/ranges.h"
-#include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 #include "sim/spec/random_faults.h"
