@@ -188,8 +188,14 @@ std::optional<SizedRun> Trials::confirm(const std::vector<std::string>& settings
   }
   RunResult& result = confirmed.result;
   withhold_unreached(result);
-  keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
-                                                       : result.notices);
+  Notices lasting = result.notices;
+  if (judge_trial(result).verdict == Verdict::kMissed) {  // it is not the answer
+    lasting = lasting.only(&Notice::hides_limit);
+    for (Notice& notice : lasting.all) {
+      notice.withholds = false;
+    }
+  }
+  keep(lasting);
   return confirmed;
 }
 
@@ -265,6 +271,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   Steering own = steering;
   own.limiters = &full_limiters_;
+  own.is_search = true;
   RunResult result;
   try {
     result = runner_.run(scenario, study, own);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/notice_text.h"
 #include "reports/text/sparkline.h"
 #include "reports/verdicts.h"
 #include "sim/base/printable.h"
@@ -163,7 +164,9 @@ void Findings::add_notices(const Notices& notices) {
     std::string sentence = one_line(notice.text) + ".";
     // Other first words may be names.
     sentence[0] = sentence.starts_with("the ") ? 'T' : sentence[0];
-    if (notice.is_prominent()) {
+    if (notice.withholds) {
+      caveat(notice_sentence(notice));
+    } else if (notice.is_prominent()) {
       caveat(sentence);
     } else {
       add_once(remarks_, sentence);

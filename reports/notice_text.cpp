@@ -55,6 +55,22 @@ bool is_of_phase(const Notice& notice, PhaseType type) {
   return find_in(notice.values, NoticeValue("phase", std::string(to_string(type)))) != nullptr;
 }
 
+std::string clause_of_doubt(const Notice& notice) {
+  if (notice.risk && !notice.risk->effect.empty() && notice.code != NoticeCode::kAssumedValue) {
+    return notice.risk->effect +
+           (notice.endangers.empty() ? "" : ", which could miss " + notice.endangers);
+  }
+  if (is_of_lump(notice)) {
+    return "the run is too short for the rare events of " + notice.subject;
+  }
+  // Only a number in its text suggests a threshold, so the clause states no fact.
+  if (is_of_phase(notice, PhaseType::kScriptThreshold)) {
+    return "the script of " + notice.subject + " may act differently after the run";
+  }
+  const DoubtClause* const clause = find_in(kDoubtClauses, notice.code, &DoubtClause::code);
+  return clause == nullptr ? notice.text : fmt::format(fmt::runtime(clause->text), notice.subject);
+}
+
 }  // namespace
 
 bool is_of_lump(const Notice& notice) {
@@ -63,22 +79,9 @@ bool is_of_lump(const Notice& notice) {
 
 std::string doubt_clause(const Notices& notices) {
   for (const Notice& notice : notices.ranked()) {
-    if (notice.consequence() == Consequence::kDoubt && notice.risk) {
-      return notice.risk->effect +
-             (notice.endangers.empty() ? "" : ", which could miss " + notice.endangers);
-    }
-    if (notice.consequence() == Consequence::kDoubt && is_of_lump(notice)) {
-      return "the run is too short for the rare events of " + notice.subject;
-    }
-    // Only a number in its text suggests a threshold, so the clause states no fact.
-    if (notice.consequence() == Consequence::kDoubt &&
-        is_of_phase(notice, PhaseType::kScriptThreshold)) {
-      return "the script of " + notice.subject + " may act differently after the run";
-    }
     if (notice.consequence() == Consequence::kDoubt) {
-      const DoubtClause* const clause = find_in(kDoubtClauses, notice.code, &DoubtClause::code);
-      return clause == nullptr ? notice.text
-                               : fmt::format(fmt::runtime(clause->text), notice.subject);
+      return clause_of_doubt(notice) +
+             (notice.is_accepted ? " (accepted as " + notice.gap_name() + ")" : "");
     }
   }
   return "";
@@ -90,6 +93,9 @@ std::string notice_sentence(const Notice& notice) {
   const bool is_fact = notice.code == NoticeCode::kWrongAnswers ||
                        (notice.code == NoticeCode::kLaterOverload &&
                         find_in(notice.values, "figure", &NoticeValue::name) != nullptr);
+  if (notice.withholds) {
+    return fmt::format("Known gap {}: {}.", notice.gap_name(), one_line(notice.text));
+  }
   return (is_fact                                ? ""
           : consequence == Consequence::kInvalid ? "Not tested: "
           : consequence == Consequence::kDoubt   ? "Doubt: "
@@ -101,7 +107,8 @@ Notices untold_notices(const RunResult& result) {
   return result.notices.only([&result](const Notice& one) {
     return one.code != NoticeCode::kRefusedEvent &&
            std::ranges::none_of(result.expectations, [&one](const ExpectationResult& objective) {
-             return objective.invalid == one.code;
+             return one.is_gap() ? objective.reason.starts_with(one.text)
+                                 : objective.invalid == one.code;
            });
   });
 }
@@ -140,6 +147,9 @@ Json notices_json(const Notices& notices) {
     }
     if (one.risk && !one.risk->effect.empty()) {
       values["effect"] = one.risk->effect;
+    }
+    if (one.withholds || one.is_accepted) {
+      values[one.withholds ? "accept_as" : "accepted_as"] = one.gap_name();
     }
     if (!one.endangers.empty()) {
       values["endangers"] = one.endangers;

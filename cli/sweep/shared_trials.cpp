@@ -29,8 +29,8 @@ auto fields_of(FailureCase& one) {
 }
 
 auto fields_of(Risk& one) {
-  auto& [a, b, c, d, e, f, g, h, i] = one;
-  return std::tie(a, b, c, d, e, f, g, h, i);
+  auto& [a, b, c, d, e, f, g, h, i, j, k] = one;
+  return std::tie(a, b, c, d, e, f, g, h, i, j, k);
 }
 
 auto fields_of(Notice& one) {

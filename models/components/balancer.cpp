@@ -346,8 +346,9 @@ void Balancer::report_notices(Notices& notices) const {
                "reality, their devices must connect again",
                {{"callee", behind_->name()}, {"balancer", name()}}),
         {.worsens = {std::string(Risk::kCapacity)},
-         .effect = fmt::format("the real devices of a dead server of {} would all connect again",
-                               name())});
+         .effect =
+             fmt::format("the real devices of a dead server of {} would all connect again", name()),
+         .name = std::string(kOutlivedBalancer)});
   }
   if (options_.check && !options_.eject && !options_.retry && !options_.next_server &&
       region().decisions().has_path(this, std::string(kRefusingServer.of_caller))) {

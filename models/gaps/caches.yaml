@@ -6,3 +6,4 @@ gaps:
     when: [added]
     worsens: [stale_answers, wrong_answers, wrong_share]
     effect: real callers learn of a new cache server at different times, and can read stale objects
+    name: disagreeing_callers

@@ -7,3 +7,4 @@ gaps:
     by: 2x
     one_server: true
     effect: a real caller that restarts no longer knows which server has stopped answering, and waits for that one again
+    name: restarted_caller

@@ -8,3 +8,4 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "a real provider throttles functions, and this run has {value} running at once"
+    name: function_quota

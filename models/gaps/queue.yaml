@@ -7,6 +7,7 @@ gaps:
     by: 1min
     one_server: true
     effect: a real partition moves with its whole retained log, which takes longer
+    depends_on: the size of the data
   - what: >-
       A publisher has no limit on its requests in flight, whereas a real one queues its messages behind a slow broker.
     kinds: [queue]
@@ -14,8 +15,11 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: a real publisher limits its requests in flight, so messages queue behind a slow broker
+    depends_on: the settings of the publisher
   - what: Consumers read from memory, whereas a real backlog of many gigabytes would have to come from the disk.
     kinds: [queue]
     when: [queued > 8GB]
     worsens: [lag, length]
     effect: "real consumers would read a backlog of {value} from disk, and can catch up more slowly"
+    name: backlog_on_disk
+    by: 2x

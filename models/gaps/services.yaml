@@ -6,3 +6,5 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "a real server may run out of memory with {value} open requests"
+    name: request_memory
+    remedy: write the memory of a request

@@ -8,6 +8,7 @@ gaps:
     by: 1min
     one_server: true
     effect: a real server that lost its disk must copy all the data, which takes longer
+    depends_on: the size of the data
   - what: >-
       Reads still find the rows of the start, although a primary has started without its data. `lost` counts these rows.
     kinds: [sql]
@@ -16,3 +17,4 @@ gaps:
     by: 1h
     one_server: true
     effect: a real primary that starts empty finds none of its rows until somebody restores them
+    name: empty_primary

@@ -6,3 +6,4 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "a real provider throttles a prefix at some thousands a second, and this run sends {value}"
+    depends_on: the provider, and the number of prefixes

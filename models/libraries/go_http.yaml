@@ -62,6 +62,7 @@ settings:
   - {name: DisableKeepAlives, key: client.retry.retries, means: {"true": "0", "false": keep}, example: true}
   - {name: ForceAttemptHTTP2, means: {"false": keep}, example: true}
 not_modelled: [TLSHandshakeTimeout, Dialer.KeepAlive]
+only_in_faults: [Dialer.KeepAlive]
 harmless:
   - names: [MaxIdleConns, MaxIdleConnsPerHost]
     why: >-
@@ -78,9 +79,11 @@ gaps:
     by: 100ms
     one_server: true
     effect: Go does not repeat a POST whose connection breaks, so such requests would fail
+    depends_on: the method of the requests
   - what: >-
       All idle connections stay open until their timeout, whereas Go by default keeps two for each host. A busy Go
       client therefore opens many more, and can run out of ports.
     when: [rate > 1k/s]
     worsens: [capacity]
     effect: "Go keeps only two idle connections per host by default, and can run out of ports at {value}"
+    depends_on: MaxIdleConnsPerHost, and the free ports

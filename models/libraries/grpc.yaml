@@ -61,6 +61,8 @@ settings:
 not_modelled: [hedgingPolicy, retryThrottling, grpc.keepalive_time_ms, grpc.keepalive_timeout_ms,
                grpc.initial_reconnect_backoff_ms, grpc.max_reconnect_backoff_ms, grpc.max_concurrent_streams,
                grpc.dns_min_time_between_resolutions_ms]
+only_in_faults: [waitForReady, grpc.keepalive_time_ms, grpc.keepalive_timeout_ms, grpc.initial_reconnect_backoff_ms,
+                 grpc.max_reconnect_backoff_ms]
 harmless:
   - names: [grpc.keepalive_permit_without_calls]
     why: It does nothing without grpc.keepalive_time_ms, which puts a verdict in doubt.
@@ -75,15 +77,19 @@ gaps:
     by: 10s
     one_server: true
     effect: real gRPC callers back off, and can take seconds longer to return to a restarted server
+    name: grpc_back_off
+    lengthens: true
   - what: >-
       With pick_first, the connections of the callers spread over the servers, whereas gRPC takes the first that works.
     when: [busy_cores]
     worsens: [latency, capacity]
     by: 10x
     effect: real gRPC callers with pick_first can all choose the same server and overload it
+    depends_on: the order in which the resolver lists the servers
   - what: >-
       A deadline always travels on to further calls, whereas in grpc-js the handler must pass its own call as their
       parent.
     when: [busy_cores and with client.deadline, callee_hung and with client.deadline]
     worsens: [capacity]
     effect: grpc-js passes no deadline on by itself, so servers keep working on abandoned calls
+    depends_on: the language of the servers

@@ -89,6 +89,7 @@ settings:
   - {name: validationTimeout, means: {"5000": keep}, example: 1000}
   - {name: transactionIsolation, means: {TRANSACTION_READ_COMMITTED: keep}, example: TRANSACTION_SERIALIZABLE}
 not_modelled: [connectionInitSql, connectTimeout]
+only_in_faults: [keepaliveTime, validationTimeout, connectTimeout]
 harmless:
   - names: [connectionTestQuery]
     why: It only replaces the test of a connection by the driver. A run with a silent server warns of these tests.
@@ -107,6 +108,8 @@ gaps:
     by: 3s
     one_server: true
     effect: the real HikariCP can wait up to 5s more to reconnect after the database is back
+    name: hikari_back_off
+    lengthens: true
   - what: >-
       Connections are not tested, whereas HikariCP tests one that has been idle for 500 ms, and waits up to 5 s for each
       test.
@@ -115,6 +118,8 @@ gaps:
     by: 5s
     one_server: true
     effect: the real HikariCP waits up to 5s to test each idle connection to a silent server
+    name: connection_test
+    lengthens: true
   - what: >-
       Callers find a new primary by trying the servers, whereas a real pool may keep its connections to a demoted one
       until maxLifetime.

@@ -116,6 +116,9 @@ settings:
   - {name: retryDelayOnClusterDown, means: {"100": keep}, example: 1000}
 not_modelled: [retryStrategy, reconnectOnError, sentinelRetryStrategy, clusterRetryStrategy, retryDelayOnMoved,
                slotsRefreshInterval, slotsRefreshTimeout]
+only_in_faults: [autoResendUnfulfilledCommands, connectTimeout, enableReadyCheck, failoverDetector, keepAlive,
+                 retryDelayOnClusterDown, retryStrategy, reconnectOnError, sentinelRetryStrategy, clusterRetryStrategy,
+                 retryDelayOnMoved, slotsRefreshTimeout]
 harmless:
   - names: [lazyConnect]
     why: It only moves the first handshake to the first command.
@@ -133,6 +136,8 @@ gaps:
     by: 1s
     one_server: true
     effect: the real ioredis can wait up to 2s more to reconnect after Redis is back
+    name: ioredis_back_off
+    lengthens: true
   - what: >-
       In a cluster, callers leave a silent node after one timeout, whereas ioredis stays until it reads the slots again.
       It reads them after MOVED or CLUSTERDOWN from another node.
@@ -141,6 +146,8 @@ gaps:
     by: 2s
     one_server: true
     effect: the real ioredis stays with a silent node until another node redirects it
+    name: ioredis_silent_node
+    lengthens: true
   - what: A command is not sent after commandTimeout, whereas ioredis keeps it in its queue, so it may still run later.
     when: [came_back, promoted]
     worsens: []

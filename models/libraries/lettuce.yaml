@@ -74,6 +74,8 @@ settings:
   - {name: enablePeriodicRefresh, means: {"false": keep}, example: true}
 not_modelled: [reconnectDelay, connectTimeout, keepAlive, tcpUserTimeout, requestQueueSize, maxRedirects, refreshPeriod,
                enableAllAdaptiveRefreshTriggers, adaptiveRefreshTriggersTimeout]
+only_in_faults: [autoReconnect, enablePeriodicRefresh, reconnectDelay, connectTimeout, keepAlive, tcpUserTimeout,
+                 maxRedirects, refreshPeriod, enableAllAdaptiveRefreshTriggers, adaptiveRefreshTriggersTimeout]
 harmless:
   - names: [pingBeforeActivateConnection]
     why: It adds one round trip to a new connection, which all commands then share.
@@ -86,6 +88,8 @@ gaps:
     by: 15s
     one_server: true
     effect: the real Lettuce can wait up to 30s more to reconnect after Redis is back
+    name: lettuce_back_off
+    lengthens: true
   - what: >-
       Callers find a new primary as soon as the old one refuses, whereas Lettuce 7 reads the topology of a cluster at
       most every 5 s. By default, Lettuce 6 never reads it again.
@@ -94,7 +98,10 @@ gaps:
     by: 5s
     one_server: true
     effect: the real Lettuce can take 5s longer to find a new primary, and version 6 may never find it
+    name: lettuce_topology
+    lengthens: true
   - what: Waiting commands need no memory. The queue of Lettuce has no limit by default, and can fill the heap.
     when: [hung and rate > 1k/s, unreachable and rate > 1k/s, refused and rate > 1k/s]
     worsens: [capacity]
     effect: "the real Lettuce queues commands without limit in an outage, and {value} can fill the heap"
+    depends_on: the size of the heap

@@ -56,6 +56,7 @@ settings:
   - {name: idle_in_transaction_session_timeout, means: {"0": keep, "false": keep}, example: 1000}
   - {name: keepAlive, means: {"false": keep}, example: true}
   - {name: maxUses, means: {"0": keep, Infinity: keep}, example: 1}
+only_in_faults: [keepAlive]
 harmless:
   - names: [keepAliveInitialDelayMillis]
     why: It does nothing without keepAlive, which puts a verdict in doubt.
@@ -72,6 +73,9 @@ gaps:
     by: 5s
     one_server: true
     effect: node-postgres reaches a new primary only once DNS or a proxy leads there
+    name: discovery
+    remedy: write that delay as discovery_takes
+    lengthens: true
   - what: >-
       A caller survives the loss of an idle connection, whereas a real process exits, unless its pool has a listener for
       errors.

@@ -104,11 +104,18 @@ gaps:
   - what: >-
       A new target gets requests as soon as it is ready, whereas a real one must first pass a check. learns_after can
       stand for that time.
-    when: [added, started, scaled, replaced, rolled_out]
+    when:
+      - added and without learns_after
+      - started and without learns_after
+      - scaled and without learns_after
+      - replaced and without learns_after
+      - rolled_out and without learns_after
     behind: true
-    worsens: [outage, latency]
+    worsens: [outage]
     by: 2x
     effect: a real ALB uses a new target only after a health check, so added capacity comes later
+    name: first_check
+    remedy: write that time as learns_after
   - what: >-
       The scenario gives the balancer too few nodes, or names only its first one, which then stands for all. A real ALB
       has a node in each of at least two zones.

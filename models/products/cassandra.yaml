@@ -150,19 +150,22 @@ gaps:
     when: [slowed]
     worsens: []
   - what: A write is durable when it is acknowledged, whereas Cassandra flushes its commit log later (commitlog_sync).
-    when: [lost_power]
+    when: [lost_power and all_copies_failed]
     worsens: [lost]
     effect: the real Cassandra flushes its commit log later, so a power cut can lose confirmed writes
+    name: periodic_flush
   - what: Streaming goes on after a node fails, whereas in Cassandra a failed stream ends the operation.
     when: [ring_changed and peer_refused, ring_changed and peer_unreachable, ring_changed and peer_hung]
     worsens: [outage, moved, restore_time]
     by: 10min
     one_server: true
     effect: the real Cassandra stops streaming when a node fails, until an operator starts it again
+    name: failed_stream
   - what: Hints are kept for longer than the three hours of max_hint_window.
     when: [old_hints]
     worsens: [current, stale_answers, wrong_answers, wrong_share]
     effect: the real Cassandra keeps hints for only three hours, so a node can return with stale data
+    name: hint_window
   - what: A digest costs as much as a full read.
     when: [busy_cores]
     worsens: []
@@ -199,3 +202,4 @@ settings:
   - {name: gc_grace_seconds, example: 0,
      means: {"864000": keep, "432000": keep, "259200": keep, "86400": keep, "10800": keep}}
 not_modelled: [concurrent_reads, concurrent_writes, compaction_throughput]
+only_in_faults: [gc_grace_seconds, max_hint_window, phi_convict_threshold]

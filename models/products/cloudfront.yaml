@@ -36,6 +36,7 @@ gaps:
     worsens: [outage, latency]
     by: 3x
     effect: the real CloudFront tries a hung origin three times, so users wait three times as long
+    name: origin_attempts
   - what: >-
       Each edge fetches whole objects from the origin, whereas CloudFront has regional caches and revalidates expired
       objects. A real origin therefore has less load.

@@ -143,6 +143,7 @@ gaps:
     worsens: [outage]
     by: 20s
     effect: with least_request, a real Envoy can send nearly all requests to a host that reboots
+    depends_on: whether the host reboots or loses power
   - what: >-
       Unlike in Envoy, a successful check does not end an ejection by outlier detection, and no host is ejected by its
       success rate.
@@ -154,11 +155,13 @@ gaps:
     worsens: [outage, latency]
     by: 25ms
     effect: the real Envoy waits up to 25ms before its first retry
+    name: retry_back_off
   - what: An attempt may go on after the timeout of the route, whereas Envoy ends it then, and the request fails.
     when: [outlasted_within]
     worsens: [outage]
     by: 2x
     effect: the real Envoy fails a request at the route's timeout, even while a retry is under way
+    name: route_timeout
   - what: Retry budgets, priorities and localities are not modelled.
     harmless: They are off by default.
 settings:

@@ -77,12 +77,14 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "the real etcd limits a request to 1.5MiB and its data to a few GB, and this run has {value}"
+    name: etcd_limits
 settings:
   - {name: heartbeat-interval, key: heartbeat_every, unit: ms, example: 200}
   - {name: election-timeout, key: fail_over_after, unit: ms, formula: value * 2, implied: true,
      unless: fail_over_after, means: {"0": ignore, "-*": ignore, "#": value, "*": ignore}, example: 2500}
   - {name: DialKeepAliveTime, means: {"0": keep}, example: 10s}
 not_modelled: [quota-backend-bytes, max-request-bytes, DialKeepAliveTimeout]
+only_in_faults: [DialKeepAliveTime, DialKeepAliveTimeout]
 harmless:
   - names: [snapshot-count]
     why: >-

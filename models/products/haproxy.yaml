@@ -127,6 +127,7 @@ gaps:
     worsens: [outage]
     by: 3x
     effect: the real HAProxy sends more than maxconn requests to a hung server while it retries there
+    name: retry_in_place
   - what: Requests above the limit are rejected, whereas HAProxy lets those above the global maxconn wait.
     when: [busy_requests]
     worsens: []
@@ -137,6 +138,7 @@ gaps:
     worsens: [outage]
     by: 1h
     effect: a real HAProxy can give its backup server no requests while its queue is never empty
+    name: starved_backup
   - what: >-
       Here, balance: random draws one server, whereas HAProxy takes the less loaded of two. For that, write random(2).
     when: [chose_at_random]
@@ -146,11 +148,14 @@ gaps:
     worsens: [outage]
     by: 2x
     effect: the real balance random of HAProxy is random(2), which prefers a server that fails at once
+    name: two_draws
+    remedy: "write balance: random(2)"
   - what: A failure without an HTTP status is retried, whereas HAProxy retries only the statuses of retry-on.
     when: [retried_unknown_status]
     worsens: [outage]
     by: 1h
     effect: the real HAProxy does not retry these errors if they are HTTP 500
+    depends_on: the HTTP status of the errors
   - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.
 settings:
@@ -212,6 +217,7 @@ settings:
   - {name: option allbackups, means: {"true": keep}, example: false}
 not_modelled: [minconn, fullconn, fastinter, downinter, observe, on-error, error-limit, on-marked-down,
                pool-purge-delay, option tcp-check, nbthread]
+only_in_faults: [fastinter, downinter, on-marked-down]
 harmless:
   - names: [timeout http-request, timeout client-fin, timeout server-fin]
     why: They end connections that stall within the headers or while they close, and no simulated one does that.

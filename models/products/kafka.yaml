@@ -215,8 +215,10 @@ gaps:
       num.partitions.
     when: [without partitions and handled_at_once > 70%]
     assumes: 4 partitions
-    worsens: [capacity, lag, length]
+    worsens: [lag, length]
     effect: a real Kafka topic has one partition by default, which may be too few for these consumers
+    name: one_partition
+    remedy: write the partitions of the topic
   - what: >-
       Without group, a silent consumer keeps its messages until timeout, whereas Kafka moves its partitions after 45 s.
     when: [callee_hung, callee_unreachable]
@@ -234,6 +236,7 @@ gaps:
     by: 1min
     one_server: true
     effect: a real Kafka broker copies the whole retained log, which takes longer
+    depends_on: the size of the data
   - what: >-
       Without a throttle, a simulated copy yields to requests, whereas real reassignments have delayed them by seconds.
       One was six times slower, so set copy_rate to a rate that your brokers have reached.
@@ -243,6 +246,8 @@ gaps:
     worsens: [outage, latency, replica_lag]
     by: 2s
     effect: "a real Kafka that moves {value} without a throttle can delay requests by seconds"
+    name: unthrottled_move
+    remedy: write copy_rate
   - what: >-
       A failed message is repeated until it succeeds, whereas in Kafka the application decides. Write attempts and
       retry_delay of the consumer.
@@ -258,6 +263,7 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: the disks of real Kafka brokers are often saturated before their CPUs
+    depends_on: the disks of the brokers
   - what: The buffer of a producer has no limit. A real producer blocks when 32 MiB wait (buffer.memory).
     when: [hung, unreachable, refused]
     worsens: []
@@ -343,6 +349,8 @@ settings:
      means: {"1048576": keep, "2097152": keep, "5242880": keep, "10485760": keep}}
   - {name: offsets.retention.minutes, means: {"10080": keep, "1440": keep, "20160": keep, "43200": keep}, example: 1}
 not_modelled: [transactional.id]
+only_in_faults: [auto.offset.reset, unclean.leader.election.enable, offsets.retention.minutes,
+                 replica.socket.timeout.ms]
 harmless:
   - names: [num.replica.fetchers]
     why: >-

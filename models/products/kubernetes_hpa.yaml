@@ -51,6 +51,12 @@ values:
     setting: behavior.scaleUp.policies.periodSeconds
     basis: documented
     source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+  - key: scrape
+    value: 15s
+    setting: metric-resolution
+    basis: documented
+    source: "metrics-server, manifests/base/deployment.yaml"
+    note: Other sources of metrics often have 30 to 60 s.
   - key: takes
     value: 30s
     basis: assumed
@@ -68,8 +74,6 @@ values:
     source: Kubernetes source, pkg/controller/podautoscaler/horizontal.go
     note: Without behavior, a step reaches twice the pods, or four.
 keeps:
-  - keys: [scrape]
-    why: The interval depends on the source of the metrics.
   - keys: [scale_down.instances, scale_down.share, scale_down.per]
     why: All surplus pods may be removed within 15 s.
 gaps:
@@ -85,14 +89,6 @@ gaps:
     when: [replaced]
     behind: true
     worsens: []
-  - what: >-
-      The measure is up to date, whereas real metrics are 15 to 60 s old. Write the interval of your metrics server as
-      scrape.
-    when: [scaled and without scrape]
-    behind: true
-    worsens: [outage, latency]
-    by: 2x
-    effect: a real autoscaler sees metrics that are 15 to 60s old, so it adds pods later
   - what: A new pod always finds a node. Add the time to start a node to takes.
     when: [scaled]
     behind: true

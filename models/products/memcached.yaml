@@ -67,19 +67,31 @@ gaps:
       meanwhile. Other libraries never move its keys.
     when: [refused]
     worsens: []
-  - what: Memory has no slab classes and no overhead for each object.
+  - what: Memory has no slab classes.
     when: [evicted]
     worsens: [hit_ratio, evicted]
-    effect: the real memcached has an overhead for each object, so it holds fewer and misses more
+    effect: the real memcached rounds objects up to its slab classes, so it holds fewer and misses more
+    name: slab_classes
+    by: 1.2x
+  - what: An object needs only its own bytes, whereas memcached keeps about 56 more for each.
+    when: [crowded_out > 10%]
+    worsens: [hit_ratio]
+    by: value
+    effect: "the real memcached keeps about 56B beside each object, so {value} of these objects would not fit"
+    name: object_overhead
+    remedy: raise the memory
   - what: Idle connections do not count against the limit of connections.
     when: [busy_requests]
     worsens: [capacity]
     effect: the real memcached also counts idle connections against its limit
+    depends_on: the number of idle connections
   - what: An object has no limit on its size. By default, memcached refuses one above 1 MiB.
     when: [size > 1MiB]
     hides_limit: true
     worsens: [capacity]
     effect: "the real memcached refuses objects above 1MiB by default, and this run sends {value}"
+    name: item_size
+    remedy: store smaller objects
 settings:
   - {name: "-t", aliases: ["--threads"], key: cores, example: 8}
   - {name: "-m", aliases: [memory-limit], key: memory, unit: MiB, example: 1024}
@@ -90,6 +102,7 @@ settings:
   - {name: ignore_exc, means: {"false": keep}, example: true}
   - {name: retry_timeout, means: {"1": keep}, example: 10}
 not_modelled: ["-M"]
+only_in_faults: [ignore_exc, retry_timeout]
 harmless:
   - names: ["-f"]
     why: >-

@@ -164,6 +164,8 @@ gaps:
     by: 6s
     one_server: true
     effect: real MongoDB writes can stall for about 6s more after a silent primary is replaced
+    name: election_stall
+    lengthens: true
   - what: >-
       Unlike in MongoDB, a repeated write can run twice, and no primary hands over before it stops. MongoDB recognises a
       retryable write, and a clean shutdown needs no election timeout.
@@ -175,6 +177,8 @@ gaps:
     by: 3s
     one_server: true
     effect: a real MongoDB member needs seconds to start, and counts for no majority until then
+    name: slow_restart
+    lengthens: true
   - what: >-
       A read needs a primary with a majority, whereas with the read concern local a real primary answers until it steps
       down.
@@ -196,6 +200,8 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "the real MongoDB refuses documents above 16MiB, and this run sends {value}"
+    name: document_size
+    remedy: store smaller documents
 settings:
   - {name: heartbeatIntervalMillis, key: heartbeat_every, unit: ms, example: 1000}
   - {name: timeoutMS, key: client.deadline, unit: ms, means: {"0": 1d}, example: 2000}
@@ -227,3 +233,4 @@ settings:
   - {name: retryWrites, means: {"true": keep}, example: false}
   - {name: retryReads, means: {"true": keep}, example: false}
   - {name: heartbeatFrequencyMS, means: {"10000": keep}, example: 60000}
+only_in_faults: [heartbeatFrequencyMS, retryReads, retryWrites]

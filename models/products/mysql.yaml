@@ -106,6 +106,9 @@ gaps:
     by: 5s
     one_server: true
     effect: real MySQL clients reach a new primary only once DNS or a proxy leads there
+    name: discovery
+    remedy: write that delay as discovery_takes
+    lengthens: true
   - what: Gap locks, table locks and isolation levels are not modelled. A row lock lasts for one call.
     harmless: The time of a call is an input, and the step hold takes other locks.
 settings:
@@ -127,6 +130,7 @@ settings:
   - {name: innodb_flush_log_at_trx_commit, means: {"1": keep}, example: 2}
   - {name: sync_binlog, means: {"1": keep}, example: 0}
   - {name: wait_timeout, means: {"28800": keep}, example: 10}
+only_in_faults: [innodb_flush_log_at_trx_commit, sync_binlog]
 harmless:
   - names: [replica_parallel_workers]
     why: The simulated replica applies the log on one thread, which is the least that any value gives.

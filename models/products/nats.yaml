@@ -121,10 +121,12 @@ gaps:
     by: 5min
     one_server: true
     effect: a real nats.go client needs 4 to 6min to notice that its own server is silent
+    name: silent_server
   - what: An acknowledged message is on disk, whereas NATS flushes once per minute, so a loss of power can lose it.
-    when: [lost_power]
+    when: [lost_power and all_copies_failed]
     worsens: [lost]
     effect: the real NATS flushes once a minute, so a power cut can lose acknowledged messages
+    name: periodic_flush
   - what: >-
       Deliveries follow the leader of the stream, whereas a real consumer has a leader of its own. The death of any
       server can therefore stop a real one for an election.
@@ -133,6 +135,7 @@ gaps:
     by: 7s
     one_server: true
     effect: a real NATS consumer has its own leader, so any server's death can pause deliveries
+    name: consumer_leader
   - what: Subjects and core NATS without streams are not modelled.
     harmless: A scenario cannot ask for them.
 settings:

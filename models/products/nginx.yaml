@@ -129,11 +129,14 @@ gaps:
     by: 4x
     one_server: true
     effect: without a shared zone, each real nginx worker has to find a bad server by itself
+    name: worker_views
+    remedy: write worker_processes
   - what: A failure without an HTTP status is retried, whereas nginx retries only those of proxy_next_upstream.
     when: [retried_unknown_status]
     worsens: [outage]
     by: 1h
     effect: the real nginx does not retry these errors if they are HTTP 500
+    depends_on: the HTTP status of the errors
   - what: >-
       Without worker_processes, max_conns limits a whole balancer, whereas nginx applies it to each worker unless the
       group has a zone.
@@ -141,6 +144,8 @@ gaps:
     worsens: [latency]
     by: 4x
     effect: without a shared zone, the real nginx allows max_conns per worker, so servers get more
+    name: worker_limits
+    remedy: write worker_processes
 settings:
   - {name: proxy_read_timeout, key: timeout, unit: s, example: 5s}
   - {name: proxy_connect_timeout, key: connect_timeout, unit: s, example: 2s}

@@ -84,6 +84,7 @@ gaps:
     by: 10min
     one_server: true
     effect: a real Patroni promotes no standby that is this far behind, so writes wait for an operator
+    name: lagging_standby
   - what: >-
       Patroni hangs together with its PostgreSQL, whereas a real Patroni keeps the leader key if only PostgreSQL hangs.
       The model has no watchdog.
@@ -97,6 +98,16 @@ gaps:
     worsens: [outage]
     by: 2x
     effect: a real Patroni can take a whole loop_wait to release a dead standby, and not only half
+    name: standby_release
+  - what: >-
+      If one of several standbys dies, another confirms the commits at once, whereas Patroni chooses it only in its next
+      loop.
+    when: [with acknowledgements and replicas > 2 and peer_refused and not promoted]
+    worsens: [outage]
+    by: 10s
+    one_server: true
+    effect: a real Patroni stalls the writes for up to a loop_wait if its synchronous standby dies
+    name: standby_choice
   - what: A restart in place has no limit, whereas Patroni has primary_start_timeout.
     when: [led_after_restart and came_back_from_fault]
     worsens: []
@@ -109,6 +120,7 @@ gaps:
     by: 600ms
     one_server: true
     effect: a real Patroni switchover blocks writes for about 0.6s longer
+    name: switchover_poll
 settings:
   - {name: ttl, key: fail_over_after, unit: s, example: 60}
   - {name: ttl, key: silent_timeout, unit: s, implied: true, means: {"#": value, "*": keep}, example: 60}
@@ -134,6 +146,7 @@ settings:
   - {name: use_pg_rewind, means: {"true": keep}, example: false}
   - {name: maximum_lag_on_failover, example: 0,
      means: {"1048576": keep, "10485760": keep, "33554432": keep, "104857600": keep}}
+only_in_faults: [failsafe_mode, maximum_lag_on_failover, primary_start_timeout, use_pg_rewind]
 harmless:
   - names: [use_slots]
     why: >-

@@ -116,16 +116,20 @@ gaps:
   - what: >-
       Any standby may confirm a commit, as with ANY. Otherwise only the first connected ones of the list do, and in
       Patroni those that it has chosen, so a silent one stalls the writes.
-    when: [with acknowledgements and replicas > 2 and peer_refused,
-           with acknowledgements and replicas > 2 and peer_hung,
-           with acknowledgements and replicas > 2 and peer_unreachable]
+    when:
+      - with acknowledgements and replicas > 2 and peer_hung and not promoted
+      - with acknowledgements and replicas > 2 and peer_unreachable and not promoted
     worsens: [outage]
     by: 60s
     effect: a real PostgreSQL stalls all writes if its chosen synchronous standby fails
+    name: chosen_standby
+    remedy: write synchronous_standby_names with ANY
   - what: No connections are reserved for superusers, and a connection needs no memory.
     when: [busy_connections, refused_connection]
-    worsens: [capacity]
+    worsens: [outage]
+    by: 1.1x
     effect: the real PostgreSQL reserves connections for superusers, so it refuses clients sooner
+    name: reserved_connections
   - what: >-
       After a timeout, a caller tries the other servers, whereas libpq without connect_timeout keeps waiting for a
       silent one.
@@ -133,6 +137,7 @@ gaps:
     worsens: [outage]
     by: 2min
     effect: the real libpq without connect_timeout keeps waiting for a silent server
+    depends_on: the driver, and how it finds the primary
   - what: >-
       The log of one checkpoint_timeout always stays, whereas PostgreSQL removes it earlier when it exceeds
       max_wal_size. Without a slot or wal_keep_size, this standby may need a new copy.
@@ -141,12 +146,17 @@ gaps:
     by: 1min
     one_server: true
     effect: a real standby this far behind may need a full new copy, unless it has a slot
+    name: removed_log
+    remedy: write primary_slot_name or wal_keep_size
+    lengthens: true
   - what: A standby gets a new copy by itself, whereas in reality an operator or a tool starts pg_basebackup.
     when: [began_full_copy, copied_all and lost_disk]
     worsens: [outage, lag, restore_time]
     by: 10min
     one_server: true
     effect: a real standby gets a new copy only when an operator or a tool starts pg_basebackup
+    name: manual_copy
+    lengthens: true
   - what: >-
       Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby
       never conflicts with the log.
@@ -189,9 +199,10 @@ settings:
   - {name: wal_level, means: {replica: keep, logical: keep, hot_standby: keep, archive: keep}, example: minimal}
   - {name: max_replication_slots, means: {"10": keep, "0": ignore, "#": keep}, example: 0}
 not_modelled: [max_standby_streaming_delay]
+only_in_faults: [fsync, wal_sender_timeout]
 harmless:
   - names: [superuser_reserved_connections]
-    why: A run that uses 70% of max_connections already has a doubt about the reserved connections.
+    why: A run that uses 70% of max_connections already meets the gap of the reserved connections.
   - names: [shared_buffers, temp_buffers, work_mem, maintenance_work_mem, effective_cache_size,
             effective_io_concurrency, random_page_cost, max_worker_processes, max_parallel_workers,
             autovacuum_max_workers]

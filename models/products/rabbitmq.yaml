@@ -131,6 +131,7 @@ gaps:
     by: 1h
     one_server: true
     effect: a real pika client does not reconnect by itself when its own node fails
+    depends_on: whether the application connects again
   - what: >-
       A silent consumer keeps its messages until timeout, whereas RabbitMQ takes them back when its heartbeats are
       missing. This applies to a consumer that the broker calls with a policy.
@@ -143,12 +144,14 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: a real RabbitMQ queue runs in one process, and blocks its publishers when it is too busy
+    name: one_process
   - what: Exchanges, classic queues and streams are not modelled.
     harmless: A scenario cannot ask for them.
   - what: A large backlog raises no alarm for memory or disk. A real broker then blocks its publishers.
     when: [queued > 8GB]
     worsens: [capacity]
     effect: "a backlog of {value} can raise a memory or disk alarm in RabbitMQ, which blocks publishers"
+    name: resource_alarm
 settings:
   - {name: quorum_cluster_size, key: replicas, example: 5}
   - {name: quorum_cluster_size, key: brokers, example: 5}
@@ -176,3 +179,4 @@ settings:
   - {name: cluster_partition_handling, means: {ignore: keep}, example: pause_minority}
   - {name: net_ticktime, means: {"60": keep}, example: 10}
 not_modelled: [max-length-bytes, x-max-length-bytes, dead-letter-exchange, vm_memory_high_watermark, disk_free_limit]
+only_in_faults: [cluster_partition_handling, net_ticktime]

@@ -29,7 +29,7 @@ values:
 lacks: [copies]
 keeps:
   - keys: [evicts]
-    why: A cache is usually set to evict. Write maxmemory-policy if it is not.
+    why: A cache is usually set to evict. With maxmemory and no maxmemory-policy, it does not, as in Redis.
   - keys: [copies]
     why: One server has each object.
   - keys: [shard_by, client.next_server, eject_for, client.probe, client.timeouts]
@@ -42,24 +42,37 @@ keeps:
     why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      A full cache evicts unless you write a policy that does not, whereas the default of Redis is noeviction, which
-      rejects writes. Its LRU takes samples.
+      The LRU is exact, whereas that of Redis takes samples. With memory instead of maxmemory, the cache stands for one
+      that is set to evict, and not for the default noeviction.
     when: [evicted]
     worsens: []
+  - what: An object needs only its own bytes, whereas Redis keeps about 56 more for each.
+    when: [crowded_out > 10%]
+    worsens: [hit_ratio]
+    by: value
+    effect: "the real Redis keeps about 56B beside each object, so {value} of these objects would not fit"
+    name: object_overhead
+    remedy: raise the memory
   - what: Idle connections do not count against the limit of connections.
     when: [busy_requests]
     worsens: [capacity]
     effect: the real Redis also counts idle connections against maxclients
+    depends_on: the number of idle connections
   - what: >-
       A restarted server is empty, or as a structure loses nothing, whereas Redis with its default snapshots loads the
       last one.
     when: [came_back]
     worsens: [lost, stale_answers, wrong_answers, wrong_share]
     effect: a real Redis restarts from its last snapshot, without the writes since then
+    name: last_snapshot
 settings:
   - {name: maxclients, key: requests, example: 1000}
   - {name: maxmemory, key: memory, unit: B, means: {"0": keep}, example: 1GiB}
   - {name: maxmemory, key: capacity, implied: true, unless: memory, means: {"0": 100M, "*": keep}, example: 0}
+  # The default policy is noeviction.
+  - {name: maxmemory, key: evicts, when: policy, means: {"*": keep}, example: 1GiB}
+  - {name: maxmemory, key: evicts, implied: true, unless: maxmemory-policy, means: {"0": keep, "*": "false"},
+     example: 1GiB}
   - {name: maxmemory-policy, key: policy, example: allkeys-lfu,
      means: {allkeys-lru: lru, volatile-lru: lru, allkeys-lfu: lfu, volatile-lfu: lfu, allkeys-random: fifo,
              volatile-random: fifo, volatile-ttl: fifo, noeviction: keep}}

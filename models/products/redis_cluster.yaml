@@ -167,6 +167,7 @@ gaps:
     when: [led_after_restart]
     worsens: [lost]
     effect: a real Redis without appendonly loses all writes since its last snapshot in a crash
+    name: last_snapshot
   - what: >-
       Callers leave a silent node after one timeout, whereas redis-py needs five and Lettuce may stay for about 15 min.
       Lettuce, the usual Java client, stays until TCP gives up, unless it refreshes the topology; write
@@ -176,6 +177,7 @@ gaps:
     by: 15min
     one_server: true
     effect: a real client such as Lettuce can stay with a silent Redis node for about 15min
+    depends_on: the client library
   - what: >-
       The first vote always succeeds, whereas a real split vote costs four node timeouts. Callers repeat a command for 3
       s, but redis-py gives up sooner after CLUSTERDOWN.
@@ -184,15 +186,19 @@ gaps:
     by: 2s
     one_server: true
     effect: the real redis-py gives up sooner in a failover, so more commands fail
+    name: cluster_down
+    lengthens: true
   - what: A rollback returns the moved slots at once, whereas Redis must migrate their keys back, which takes as long.
     when: [took_pieces_back]
     worsens: [moving]
     effect: a real Redis needs as long to move the slots back as it took to move them
+    name: slow_rollback
   - what: >-
       A move of slots goes on after a node fails, whereas redis-cli stops, and an operator must repair the open slot.
     when: [phase_begun and refused, phase_begun and suspected, phase_begun and came_back_from_fault]
     worsens: [moving]
     effect: the real redis-cli stops moving slots when a node fails, until an operator repairs it
+    name: open_slot
   - what: >-
       Without a size in planning.data, a full copy has only what the run has written, so writes are refused too briefly.
     when: [began_full_copy and refused_writes and unsized]
@@ -200,6 +206,7 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis refuses writes until its replica has copied all the data, which takes longer
+    depends_on: the size of the data
   - what: >-
       A silent replica stays connected however much it lacks, whereas Redis drops it at client-output-buffer-limit,
       which is 256 MB by default.
@@ -208,6 +215,8 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis drops a replica that is 256MB behind, which then needs a full copy
+    name: output_buffer
+    lengthens: true
   - what: >-
       A full copy always succeeds, whereas Redis begins again if the writes of that time exceed
       client-output-buffer-limit. A real replica also answers nothing while it loads the copy.
@@ -216,6 +225,7 @@ gaps:
     by: 20s
     one_server: true
     effect: "a real Redis replica answers nothing while it loads {value}, and its copy can start over"
+    name: loading_replica
 settings:
   - {name: maxclients, key: max_connections, implied: true, at_most: 1M, example: 1000}
   - {name: maxclients, key: requests, example: 1000}
@@ -252,6 +262,8 @@ settings:
   - {name: save, key: resumes, implied: true, means: {"true": "false", "*": keep}, example: 60 1}  # "true" matches ""
   - {name: cluster-migration-barrier, means: {"1": keep, "0": ignore, "#": keep}, example: 0}
 not_modelled: [client-output-buffer-limit]
+only_in_faults: [cluster-allow-reads-when-down, cluster-migration-barrier, cluster-replica-validity-factor,
+                 replica-serve-stale-data]
 harmless:
   - names: [no-appendfsync-on-rewrite]
     why: >-

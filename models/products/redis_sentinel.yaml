@@ -146,6 +146,7 @@ gaps:
     when: [led_after_restart]
     worsens: [lost]
     effect: a real Redis without appendonly loses all writes since its last snapshot in a crash
+    name: last_snapshot
   - what: >-
       Callers find a new primary by trying the servers, whereas a real client that subscribes to the Sentinels leaves an
       old primary earlier.
@@ -162,6 +163,7 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis refuses writes until its replica has copied all the data, which takes longer
+    depends_on: the size of the data
   - what: >-
       A silent replica stays connected however much it lacks, whereas Redis drops it at client-output-buffer-limit,
       which is 256 MB by default.
@@ -170,6 +172,8 @@ gaps:
     by: 30s
     one_server: true
     effect: a real Redis drops a replica that is 256MB behind, which then needs a full copy
+    name: output_buffer
+    lengthens: true
   - what: >-
       A full copy always succeeds, whereas Redis begins again if the writes of that time exceed
       client-output-buffer-limit. A real replica also answers nothing while it loads the copy.
@@ -178,6 +182,7 @@ gaps:
     by: 20s
     one_server: true
     effect: "a real Redis replica answers nothing while it loads {value}, and its copy can start over"
+    name: loading_replica
   - what: The quorum is always two of three Sentinels.
     harmless: That is the usual setup.
 settings:
@@ -216,6 +221,7 @@ settings:
   - {name: failover-timeout, key: fail_over_pause, unit: ms, implied: true, example: 60000,
      means: {"-*": ignore, "#": "{2 * value}", "*": ignore}}
 not_modelled: [client-output-buffer-limit]
+only_in_faults: [master-reboot-down-after-period, parallel-syncs, quorum, replica-priority, replica-serve-stale-data]
 harmless:
   - names: [no-appendfsync-on-rewrite]
     why: >-

@@ -47,6 +47,7 @@ gaps:
     hides_limit: true
     worsens: [capacity]
     effect: "the real S3 throttles a prefix above 3,500 writes a second, and this run sends {value}"
+    name: prefix_rate
   - what: >-
       Puts and deletes are copied in all directions, whereas a rule of S3 has one direction, and by default copies no
       deletes.
@@ -55,10 +56,11 @@ gaps:
   - what: >-
       If its region fails, a caller uses the nearest other one, as with a Multi-Region Access Point, whereas boto3 stays
       with its bucket.
-    when: [refused, hung, unreachable]
+    when: [refused and several_regions, hung and several_regions, unreachable and several_regions]
     worsens: [outage]
     by: 1h
     effect: the real boto3 stays with its bucket when that region fails
+    name: bucket_region
   - what: Listings, versions, multipart uploads and storage classes are not modelled.
     harmless: A scenario cannot ask for them.
 settings:

@@ -131,6 +131,7 @@ gaps:
     when: [duplicated]
     worsens: [duplicated]
     effect: the real SQS can ignore a late delete and deliver the message once more
+    name: late_delete
   - what: The messages in flight have no limit. SQS allows about 120,000, which is 4,000 per second for 30 s.
     when: [rate > 4k/s]
     worsens: []

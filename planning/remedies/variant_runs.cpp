@@ -7,6 +7,7 @@
 #include "planning/remedies/lost_trials.h"
 #include "planning/search/calculated_fleet.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/assessment.h"
 #include "sim/model/system_model.h"
 
 namespace napkin::planning {
@@ -38,7 +39,8 @@ Experiments::Goals objectives_to_mend(const RunResult& result) {
         [](const ExpectationResult& one) { return one.invalid == NoticeCode::kLaterOverload; });
   }
   if (goals.empty() && refused_overload(result) != nullptr) {
-    goals = all_that([](const ExpectationResult& one) { return !one.invalid; });
+    goals =
+        all_that([](const ExpectationResult& one) { return !one.invalid || is_behind_gap(one); });
   }
   return goals;
 }
@@ -197,7 +199,10 @@ RunResult VariantRuns::simulate(const std::vector<std::string>& settings,
     keys.replications = replications_;
     variant.plan.until.reset();
   }
-  RunResult run = runner_.run(variant, study, {.gives_up = gives_up});
+  RunResult run = runner_.run(variant, study, {.gives_up = gives_up, .is_search = true});
+  if (test == Test::kConfirm && verdict_of(run, Standard::kCheck) == Verdict::kMet) {
+    trials_.keep(run.notices.only(&Notice::withholds));
+  }
   effort_ += {.runs = run.replications, .events = run.events + run.later_run.events};
   return run;
 }

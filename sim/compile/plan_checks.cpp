@@ -7,8 +7,14 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "sim/base/nearest_name.h"
 #include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/model/part_product.h"
+#include "sim/scenario/library.h"
+#include "sim/stats/notice.h"
 
 namespace napkin {
 
@@ -86,6 +92,48 @@ void check_region_names(const ScenarioPlan& plan, Diagnostics& diagnostics) {
       diagnostics.error(entry,
                         "\"" + entry.key + "\" cannot be the name of a region",
                         "letters, digits, _ and -, beginning with a letter");
+    }
+  }
+}
+
+void check_accepted_gaps(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  if (plan.keys.accept_gaps.empty()) {
+    return;
+  }
+  std::vector<std::string> names;
+  const auto add = [&names](const Gap& gap) {
+    if (!gap.risk.name.empty()) {
+      add_once(names, gap.risk.name);
+    }
+  };
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Product* const model : {product_of(part), library_of(part)}) {
+      if (model != nullptr) {
+        std::ranges::for_each(model->gaps, add);
+      }
+    }
+  }
+  std::ranges::for_each(gaps_of_kinds(), add);
+  for (const NoticeCode code : codes_of_gaps()) {
+    names.emplace_back(to_string(code));
+  }
+  for (const std::string_view name : kGapsInCode) {
+    names.emplace_back(name);
+  }
+  const std::vector<std::string> of_scenario = names;
+  for (const Node& item : plan.root.at("accept_gaps").items()) {
+    // A variant may have another product, so the gaps of all products are valid.
+    if (find_in(names, item.text()) == nullptr) {
+      for (const Product& model : joined(products(), libraries())) {
+        std::ranges::for_each(model.gaps, add);
+      }
+    }
+    if (find_in(names, item.text()) == nullptr) {
+      const std::string_view near = nearest_name(item.text(), names);
+      diagnostics.error(item,
+                        fmt::format("unknown gap \"{}\"", item.text()),
+                        near.empty() ? fmt::format("one of: {}", fmt::join(of_scenario, ", "))
+                                     : fmt::format("did you mean \"{}\"?", near));
     }
   }
 }

@@ -14,6 +14,9 @@ void check_region_names(const ScenarioPlan& plan, Diagnostics& diagnostics);
 /// either.
 void check_held_names(const ScenarioPlan& plan, Diagnostics& diagnostics);
 
+/// Reports a name in `accept_gaps` that no gap of this scenario can have.
+void check_accepted_gaps(const ScenarioPlan& plan, Diagnostics& diagnostics);
+
 /// Warns about steps with equal pools for one callee. Their author probably means one pool.
 void check_pools(const ScenarioPlan& plan, Diagnostics& diagnostics);
 

@@ -39,9 +39,12 @@ constexpr VerdictRow kVerdictTable[] = {
     {FindingKind::kWrongAnswers,      {kMiss, kMiss, kMiss, kMiss, kMiss, kFine}},
     {FindingKind::kLaterMiss,         {kOpen, kOpen, kOpen, kMiss, kMiss, kOpen}},
     {FindingKind::kRealFailure,       {kFine, kFine, kFine, kMiss, kMiss, kFine}},
+    {FindingKind::kKnownGap,          {kOpen, kOpen, kOpen, kFine, kOpen, kOpen}},
+    {FindingKind::kUntestedFuture,    {kFine, kOpen, kOpen, kFine, kOpen, kFine}},
 };
 // clang-format on
-static_assert(std::size(kVerdictTable) == static_cast<std::size_t>(FindingKind::kRealFailure) + 1);
+static_assert(std::size(kVerdictTable) ==
+              static_cast<std::size_t>(FindingKind::kUntestedFuture) + 1);
 static_assert(std::ranges::is_sorted(kVerdictTable, {}, &VerdictRow::kind));
 
 /// The full resources that are meant to reject requests, by component and name.
@@ -170,6 +173,15 @@ Assessment assess(const RunResult& result) {
 Verdict verdict_of(FindingKind kind, Standard standard) {
   return kVerdictTable[static_cast<std::size_t>(kind)].by_standard.at(
       static_cast<std::size_t>(standard));
+}
+
+FindingKind kind_of_gap(const Notice& gap) {
+  return gap.awaits_further_runs() ? FindingKind::kUntestedFuture : FindingKind::kKnownGap;
+}
+
+bool is_behind_gap(const ExpectationResult& objective) {
+  const std::vector<NoticeCode> codes = codes_of_gaps();
+  return objective.invalid && find_in(codes, *objective.invalid) != nullptr;
 }
 
 Verdict verdict_of(const Assessment& findings, Standard standard) {

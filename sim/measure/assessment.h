@@ -24,6 +24,8 @@ enum class FindingKind : std::uint8_t {
   kWrongAnswers,       ///< A checker has found some that no objective or claim allows.
   kLaterMiss,          ///< An objective holds only for the written time.
   kRealFailure,        ///< The real system has missed the objectives at this load.
+  kKnownGap,           ///< What napkin leaves out could turn an objective.
+  kUntestedFuture,     ///< A later phase could do so, and the further runs have not reached it.
 };
 
 struct Finding {
@@ -43,6 +45,13 @@ inline constexpr std::string_view kUnexpectedAnswers = "unexpected";
 
 /// The cell of the table. kMet means that the standard accepts the finding.
 [[nodiscard]] Verdict verdict_of(FindingKind kind, Standard standard);
+
+/// The row of the table for a gap that could turn an objective. The objectives carry these
+/// findings, so `assess` does not list them.
+[[nodiscard]] FindingKind kind_of_gap(const Notice& gap);
+
+/// True if the objective is inconclusive because of a gap, and not because of its runs.
+[[nodiscard]] bool is_behind_gap(const ExpectationResult& objective);
 
 /// The worst verdict among the findings.
 [[nodiscard]] Verdict verdict_of(const Assessment& findings, Standard standard);

@@ -221,7 +221,9 @@ class CacheAudit {
           {.worsens = {std::string(Risk::kOutage)},
            .effect = fmt::format(
                "the objects of a real {} expire during the fault, and their reads then fail", name),
-           .seconds = to_seconds(result_.duration)});
+           .seconds = to_seconds(result_.duration),
+           .remedy = "give the users a key instead of stating hit_ratio",
+           .name = std::string(kLastingHits)});
     }
   }
 

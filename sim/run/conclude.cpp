@@ -323,7 +323,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   find_episodes(replications.front(), result);
   result.victims = {};
   demote_idle_assumptions(result);
-  weigh_risks(result);
+  weigh_risks(plan, result);
   name_lasting_draws(plan, result);
   return result;
 }

@@ -70,6 +70,20 @@ double moved_bytes(const RunResult& result, const std::string& name) {
   return bytes;
 }
 
+/// The share of a cache's objects that would not fit with the bytes that a real server keeps beside
+/// each. The manual of Redis shows 56 for an empty value, and an item of memcached has about as
+/// many.
+double crowded_out(const RunResult& result, const std::string& name) {
+  constexpr double kBytesBesideObject = 56;
+  const ComponentResult* const part = find_in(result.components, name, &ComponentResult::name);
+  if (part == nullptr || part->caches.empty() || part->caches.front().objects <= 0) {
+    return 0;
+  }
+  const CacheFill& fill = part->caches.front();
+  return std::max(0.0,
+                  1 - fill.room_bytes / (fill.stored_bytes + kBytesBesideObject * fill.objects));
+}
+
 /// The latencies of the run say nothing about the time of such a move.
 void withhold_latencies(const Gap& gap,
                         const ScenarioPlan& plan,
@@ -121,7 +135,7 @@ class TakenPaths {
         return std::ranges::all_of(condition.terms, [&](const auto& term) {
           using Kind = GapCondition::Term::Kind;
           const bool is_of_key = term.kind == Kind::kWithKey || term.kind == Kind::kWithoutKey;
-          return holds(term, is_of_key ? part : one) &&
+          return holds(term, is_of_key ? part : one) != term.is_negated &&
                  !(only_events && term.name.starts_with("busy_"));
         });
       });
@@ -152,6 +166,7 @@ class TakenPaths {
         if (const std::size_t at = risk.effect.find(kPlace);
             at != std::string::npos && term.kind == GapCondition::Term::Kind::kAbove &&
             holds(term, part)) {
+          risk.amount = gap.is_sized_by_run ? quantity_of(part, term.name) : 0;
           risk.effect.replace(
               at,
               kPlace.size(),
@@ -193,6 +208,7 @@ class TakenPaths {
            : name == "moved"           ? moved_bytes(result_, plan_.parts[part].name)
            : name == "queued"          ? measure_of(part, "queue_max") * quantity_of(part, "size")
            : name == "in_flight"       ? mean_in_flight(component, result_.duration)
+           : name == "crowded_out"     ? crowded_out(result_, plan_.parts[part].name)
            : name == "handled_at_once" ? handled_at_once(part)
                                        : measure_of(part, name);
   }
@@ -244,6 +260,21 @@ class TakenPaths {
     if (path == "few_nodes") {
       return std::ssize(component.endpoints()) <
              std::max<std::int64_t>(plan_.regions[plan_.parts[part].region].keys.zones, 2);
+    }
+    if (path == "all_copies_failed") {
+      // The copies of a piece lie in different zones, so a minority of the servers has not all.
+      const auto failed = static_cast<double>(std::ranges::count_if(
+          component.endpoints(), [](const Endpoint* one) { return one->host().crashes() > 0; }));
+      const double copies = quantity_of(part, "replicas");
+      return failed >= copies &&
+             (copies <= 1 || 2 * failed > static_cast<double>(component.endpoints().size()));
+    }
+    if (path == "several_regions") {
+      const auto is_elsewhere = [&](const ScenarioPlan::Part& one) {
+        return one.path == plan_.parts[part].path && one.region != plan_.parts[part].region;
+      };
+      return plan_.parts[part].node.find("regions") != nullptr ||
+             std::ranges::any_of(plan_.parts, is_elsewhere);
     }
     const auto has_noted = [&](const auto& region) {
       return region->decisions().has_path(&component, path);
@@ -306,10 +337,11 @@ Notice notice_of(const Gap& gap,
                  const ScenarioPlan::Part& part) {
   const std::string what = gap.what.substr(0, gap.what.find_last_not_of(".\n ") + 1);
   if (!gap.assumes.empty()) {
-    return {NoticeCode::kAssumedValue,
-            gap.assumes + " for " + part.name,
-            what,
-            position_of(part.mark())};
+    return {.code = NoticeCode::kAssumedValue,
+            .subject = gap.assumes + " for " + part.name,
+            .text = what,
+            .position = position_of(part.mark()),
+            .risk = std::move(risk)};
   }
   return {.code = gap.hides_limit ? NoticeCode::kLimitGap : NoticeCode::kGap,
           .subject = model,

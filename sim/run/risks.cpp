@@ -1,6 +1,8 @@
 #include "sim/run/risks.h"
 
 #include <algorithm>
+#include <chrono>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,7 +13,10 @@
 #include "sim/base/text.h"
 #include "sim/base/units.h"
 #include "sim/kernel/time.h"
+#include "sim/measure/assessment.h"
 #include "sim/measure/measure_table.h"
+#include "sim/model/part_product.h"
+#include "sim/run/intentions.h"
 
 namespace napkin {
 
@@ -33,6 +38,16 @@ bool worsens(const Risk& risk, std::string_view what) {
   return std::ranges::find(risk.worsens, what) != risk.worsens.end();
 }
 
+bool has_size(const Risk& risk) {
+  return risk.seconds > 0 || risk.times > 1 || risk.amount > 0;
+}
+
+/// These measures say whether data is right, and not how fast it comes.
+bool is_of_wrong_data(const std::string& function) {
+  return function.ends_with("_answers") ||
+         is_among(function, "lost violations duplicated wrong_share most_in_span");
+}
+
 /// The seconds that the risk adds to an outage, weighted by the share of the requests that it hits.
 double further_outage(const Risk& risk, double outage) {
   return worsens(risk, Risk::kOutage) ? risk.share * risk.seconds + (risk.times - 1) * outage : 0;
@@ -47,11 +62,15 @@ class RiskScales {
                 is_calm ? to_seconds(result.duration) : 0};
     for (const TimelineEvent& event : result.timeline) {
       trouble_.since = std::min(trouble_.since, to_seconds(event.since));
-      trouble_.until = std::max(trouble_.until, to_seconds(event.until.value_or(event.since)));
+      last_event_ = std::max(last_event_, to_seconds(event.until.value_or(event.since)));
+      // A fault that the system has overcome does no further harm while it lasts.
+      const Time end = event.is_fault() ? event.since : event.until.value_or(event.since);
+      trouble_.until = std::max(trouble_.until, to_seconds(end));
     }
     for (const Episode& episode : result.episodes) {
       trouble_.until = std::max(trouble_.until, to_seconds(episode.until));
       outage_ = std::max(outage_, to_seconds(episode.down));
+      has_outage_ = has_outage_ || episode.until - episode.since >= std::chrono::milliseconds(500);
     }
   }
 
@@ -60,27 +79,28 @@ class RiskScales {
       return false;
     }
     const MeasureName& measure = objective.measure;
+    if (worsens(risk, objective.text)) {
+      return true;
+    }
     // Wrong answers can come from any harm to the data, wherever it happens.
-    const auto is_measure = [](const std::string& one) { return find_measure(one).has_value(); };
-    if (measure.function.ends_with("_answers")) {
-      return std::ranges::any_of(risk.worsens, is_measure);
+    if (measure.function.ends_with("_answers") &&
+        std::ranges::any_of(risk.worsens, [](const std::string& one) {
+          return is_of_wrong_data(one) || one == "current";
+        })) {
+      return true;
+    }
+    if (worsens(risk, measure.function + "(" + measure.target + ")")) {
+      return misses_by_size(risk, objective);
     }
     if (!depends_on(measure.target, risk.component)) {
       return false;
     }
-    if (worsens(risk, measure.function)) {
+    if (worsens(risk, Risk::kAnything) ||
+        (worsens(risk, Risk::kCapacity) && !is_of_wrong_data(measure.function))) {
       return true;
     }
-    const Stretch window{to_seconds(measure.since.value_or(result_.warm_up)),
-                         to_seconds(measure.until.value_or(result_.duration))};
-    const double exposed = window.overlap({trouble_.since, trouble_.until + risk.seconds});
-    if (exposed <= 0) {
-      return false;
-    }
-    const double share = std::min(exposed, risk.seconds) / window.length() * risk.share;
-    return (worsens(risk, Risk::kOutage) && misses_in_outage(risk, objective, share, window)) ||
-           (worsens(risk, Risk::kLatency) && objective.unit == "ns" &&
-            passes_limit(objective, *objective.value * risk.times + 1e9 * risk.seconds));
+    return worsens(risk, measure.function) ? misses_by_size(risk, objective)
+                                           : misses_in_trouble(risk, objective);
   }
 
   /// The headline of a run states its outage.
@@ -89,6 +109,41 @@ class RiskScales {
   }
 
  private:
+  /// The risk names the measure of the objective.
+  static bool misses_by_size(const Risk& risk, const ExpectationResult& objective) {
+    const double more = risk.amount + (objective.unit == "ns" ? 1e9 * risk.seconds : 0);
+    const double value = objective.value.value_or(0);
+    if (!objective.comparison.starts_with('>')) {
+      // A factor says nothing about a value of 0.
+      return (more <= 0 && (risk.times <= 1 || value <= 0)) ||
+             passes_limit(objective, value * risk.times + more);
+    }
+    const double scaled =
+        objective.unit == "ratio" ? 1 - (1 - value) * risk.times : value / risk.times;
+    return (more <= 0 && risk.times <= 1) || passes_limit(objective, scaled - more);
+  }
+
+  /// The risk makes an outage or the latency worse.
+  [[nodiscard]] bool misses_in_trouble(const Risk& risk, const ExpectationResult& objective) const {
+    const MeasureName& measure = objective.measure;
+    const Stretch window{to_seconds(measure.since.value_or(result_.warm_up)),
+                         to_seconds(measure.until.value_or(result_.duration))};
+    const bool is_sized = has_size(risk);
+    const double seconds = is_sized ? risk.seconds : to_seconds(result_.duration);
+    if (worsens(risk, Risk::kLatency) && objective.unit == "ns" &&
+        window.overlap({trouble_.since, std::max(trouble_.until, last_event_) + seconds}) > 0 &&
+        (!is_sized ||
+         passes_limit(objective, objective.value.value_or(0) * risk.times + 1e9 * seconds))) {
+      return true;
+    }
+    const double exposed = window.overlap({trouble_.since, trouble_.until + seconds});
+    if (!worsens(risk, Risk::kOutage) || exposed <= 0 || (risk.only_lengthens && !has_outage_)) {
+      return false;
+    }
+    const double share = std::min(exposed, seconds) / window.length() * risk.share;
+    return misses_in_outage({.seconds = seconds, .times = risk.times}, objective, share, window);
+  }
+
   /// True if the target of an objective is this component or calls it, directly or not. A target
   /// that is neither a component nor an operation of users may depend on anything.
   [[nodiscard]] bool depends_on(const std::string& target, const std::string& component) const {
@@ -165,28 +220,117 @@ class RiskScales {
   }
 
   const RunResult& result_;
-  Stretch trouble_;    // This reaches from the first event to the end of the last harm.
-  double outage_ = 0;  // This is the longest one, in seconds.
+  Stretch trouble_;          // This reaches from the first event to the end of the last harm.
+  double outage_ = 0;        // This is the longest one, in seconds.
+  double last_event_ = 0;    // This is the end of the last event, in seconds.
+  bool has_outage_ = false;  // It may have hit only a part of the requests.
 };
+
+/// The harm of a gap that names none. It concerns whatever depends on its subject.
+Risk risk_of_subject(const ScenarioPlan& plan, const Notice& gap) {
+  Risk risk{.worsens = {std::string(Risk::kAnything)}};
+  const std::string name = gap.subject.substr(0, gap.subject.find('.'));
+  const ScenarioPlan::Part* const part = plan.find_part(name);
+  // Nothing calls a controller.
+  if (part != nullptr && find_in(plan.controls, name, &Control::name) == nullptr) {
+    risk.component = name;
+  }
+  if (gap.code != NoticeCode::kIgnoredSetting) {
+    return risk;
+  }
+  risk.remedy = "write its effect with napkin's own keys instead";
+  if (part == nullptr || !plan.keys.timeline.empty()) {
+    return risk;
+  }
+  for (const Product* const model : {product_of(*part), library_of(*part)}) {
+    const auto is_idle = [&gap](const OwnSetting& one) {
+      return one.needs_fault && gap.subject.ends_with("." + one.name);
+    };
+    if (model != nullptr && std::ranges::any_of(model->settings, is_idle)) {
+      risk.worsens.clear();
+    }
+  }
+  return risk;
+}
+
+/// An objective that demands a failure only gains by further harm.
+bool endangers_objective(const ScenarioPlan& plan,
+                         const RunResult& result,
+                         const RiskScales& scales,
+                         const Notice& gap,
+                         std::size_t index) {
+  return gap.risk && index < result.expectations.size() &&
+         !demands_bad_value(plan.expectations[index]) &&
+         scales.could_turn(*gap.risk, result.expectations[index]);
+}
+
+bool is_open_gap(const Notice& gap, Standard standard) {
+  return !gap.endangers.empty() && !gap.is_accepted && !(gap.risk && gap.risk->is_unknown) &&
+         verdict_of(kind_of_gap(gap), standard) != Verdict::kMet;
+}
+
+/// The gaps that withhold "met" from this objective.
+Notices gaps_before(const ScenarioPlan& plan, const RunResult& result, std::size_t index) {
+  const RiskScales scales(result);
+  return result.notices.only([&](const Notice& one) {
+    return one.withholds && endangers_objective(plan, result, scales, one, index);
+  });
+}
 
 }  // namespace
 
-void weigh_risks(RunResult& result) {
+void weigh_risks(const ScenarioPlan& plan, RunResult& result, bool has_looked_further) {
   const RiskScales scales(result);
   for (Notice& notice : result.notices.all) {
-    if (!notice.risk) {
+    if (!notice.is_gap()) {
       continue;
     }
+    if (!notice.risk) {
+      notice.risk = risk_of_subject(plan, notice);
+    }
     const Risk& risk = *notice.risk;
-    const auto turned = std::ranges::find_if(result.expectations, [&](const auto& objective) {
-      return scales.could_turn(risk, objective);
-    });
-    notice.endangers = turned == result.expectations.end() ? "" : turned->text;
-    // The conditions of a limit have already compared it with the load of the run. Without
+    notice.endangers.clear();
+    for (std::size_t index = plan.expectations.size(); index-- > 0;) {
+      if (endangers_objective(plan, result, scales, notice, index)) {
+        notice.endangers = result.expectations[index].text;
+      }
+    }
+    notice.is_accepted = find_in(plan.keys.accept_gaps, notice.gap_name()) != nullptr;
+    notice.withholds = is_open_gap(notice, result.standard) &&
+                       (has_looked_further || !notice.awaits_further_runs());
+    // A lower capacity or a later phase also qualifies the other figures of the run. Without
     // objectives, no margin says that a risk is small.
-    const bool is_unweighed =
-        worsens(risk, Risk::kCapacity) || (result.expectations.empty() && !risk.worsens.empty());
+    const bool is_unweighed = worsens(risk, Risk::kCapacity) || worsens(risk, Risk::kAnything) ||
+                              (notice.awaits_further_runs() && !has_size(risk)) ||
+                              (result.expectations.empty() && !risk.worsens.empty());
     notice.is_harmless = notice.endangers.empty() && !is_unweighed && !scales.doubles_outage(risk);
+  }
+}
+
+std::vector<std::string> objectives_behind_gaps(const ScenarioPlan& plan, const RunResult& result) {
+  std::vector<std::string> texts;
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    if (!gaps_before(plan, result, index).all.empty()) {
+      texts.push_back(result.expectations[index].text);
+    }
+  }
+  return texts;
+}
+
+void withhold_for_gaps(const ScenarioPlan& plan, RunResult& result) {
+  const bool is_sound = result.complete && std::ranges::all_of(result.audit, &AuditLine::ok);
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const Notices gaps = gaps_before(plan, result, index);
+    if (gaps.all.empty()) {
+      continue;
+    }
+    if (ExpectationResult& objective = result.expectations[index];
+        objective.verdict == Verdict::kMet || (is_sound && !objective.invalid)) {
+      objective.verdict = Verdict::kInconclusive;
+      objective.reason = gaps.why_withheld();
+      objective.times_longer = 0;
+      objective.invalid = gaps.ranked().front().code;
+    }
   }
 }
 
@@ -196,16 +340,22 @@ void weigh_against_outage(Duration outage,
                           Notices& notices) {
   // A trial without an outage is not the one that leads the answer, unless it gets a long one.
   constexpr double kLongOutage = 60;
+  // Such an outage usually ends only when somebody acts.
+  constexpr double kLastingOutage = 600;
   const double seconds = to_seconds(outage);
   for (Notice& notice : notices.all) {
-    if (!notice.risk || !worsens(*notice.risk, Risk::kOutage) ||
+    if (!notice.risk || !worsens(*notice.risk, Risk::kOutage) || !has_size(*notice.risk) ||
         worsens(*notice.risk, Risk::kCapacity) || covering.contains(notice.endangers)) {
       continue;
     }
     notice.endangers.clear();
-    if (seconds * notice.risk->times + notice.risk->seconds > to_seconds(most)) {
+    const double more = notice.risk->only_lengthens && seconds <= 0 ? 0 : notice.risk->seconds;
+    if (seconds * notice.risk->times + more > to_seconds(most)) {
       notice.endangers = "the limit of " + format_quantity(most);
+    } else if (more >= kLastingOutage && most == Duration::max()) {
+      notice.endangers = "the recovery";
     }
+    notice.withholds = !notice.awaits_further_runs() && is_open_gap(notice, Standard::kPlan);
     notice.is_harmless = notice.endangers.empty() && further_outage(*notice.risk, seconds) <
                                                          (seconds > 0 ? seconds : kLongOutage);
   }

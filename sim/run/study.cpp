@@ -14,6 +14,7 @@
 #include "sim/run/conclude.h"
 #include "sim/run/intentions.h"
 #include "sim/run/later/afterwards.h"
+#include "sim/run/risks.h"
 #include "sim/run/simulation.h"
 #include "sim/run/tipping.h"
 #include "sim/stats/analysis/clusters.h"
@@ -104,6 +105,20 @@ bool has_close_peak(const ScenarioPlan& plan, const RunResult& judged) {
   return false;
 }
 
+/// Drops the objectives that a known gap leaves open, because no further run can show them met.
+void forget_gapped(const ScenarioPlan& plan,
+                   std::span<const RunResult> replications,
+                   RunResult& judged) {
+  const RunResult& first = replications.front();
+  if (plan.warnings.empty() && std::ranges::none_of(first.notices.all, &Notice::is_gap)) {
+    return;
+  }
+  const std::vector<std::string> texts = objectives_behind_gaps(plan, conclude(plan, replications));
+  std::erase_if(judged.expectations, [&texts](const ExpectationResult& one) {
+    return std::ranges::count(texts, one.text) > 0;
+  });
+}
+
 /// True if a longer run would decide an open objective or claim. One run may be far off by chance,
 /// so further ones must agree if a claim has an unexpected verdict.
 bool needs_more(const ScenarioPlan& plan,
@@ -125,6 +140,9 @@ bool needs_more(const ScenarioPlan& plan,
   }
   judge_claims(plan.claims, replications, judged);
   const auto is_open = [](const auto& one) { return one.times_longer > 0; };
+  if (!steering.is_search && std::ranges::any_of(judged.expectations, is_open)) {
+    forget_gapped(plan, replications, judged);
+  }
   const auto is_doubtful = [&](const ClaimResult& claim) {
     return is_open(claim) ||
            (claim.checked() == Verdict::kMissed && replications.size() < kReplicationsMin);
@@ -276,9 +294,11 @@ JumpPolicy jump_policy_of(const ScenarioPlan& plan,
 }
 
 /// True if estimates leave the verdict open, and an exact run might decide it.
-bool is_open_by_jumps(const RunResult& result) {
-  const auto is_open = [](const ExpectationResult& one) {
-    return one.verdict == Verdict::kInconclusive && !one.invalid;
+bool is_open_by_jumps(const ScenarioPlan& plan, const RunResult& result) {
+  const std::vector<std::string> gapped = objectives_behind_gaps(plan, result);
+  const auto is_open = [&gapped](const ExpectationResult& one) {
+    return one.verdict == Verdict::kInconclusive && !one.invalid &&
+           std::ranges::count(gapped, one.text) == 0;
   };
   return result.complete && result.skipping.skipped > 0s &&
          std::ranges::count(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) ==
@@ -320,6 +340,20 @@ std::uint64_t further_events(const ScenarioPlan& plan, const RunResult& result) 
   return events;
 }
 
+/// After a miss or in an overload, nothing has run on.
+void judge_gaps(const ScenarioPlan& plan,
+                const Study& study,
+                const Steering& steering,
+                RunResult& result) {
+  const bool has_failed =
+      std::ranges::count(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) > 0 ||
+      !std::ranges::all_of(result.overloads, &Overload::is_shedding);
+  weigh_risks(plan, result, study.later_effort > 0 && !has_failed);
+  if (!steering.is_search) {
+    withhold_for_gaps(plan, result);
+  }
+}
+
 }  // namespace
 
 void note_spent_time(std::size_t runs, RunResult& result) {
@@ -349,7 +383,7 @@ RunResult run_study(const ScenarioPlan& plan,
     runs.jumps.shows = result.skipping.deciding;
     repeat(runs);
   }
-  if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(result)) {
+  if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(plan, result)) {
     repeat(options);
   }
   result.standard = study.standard;
@@ -380,6 +414,7 @@ RunResult run_study(const ScenarioPlan& plan,
   judge_afterwards(plan, afterwards, result);
   mark_intended_rejections(
       steering.limiters == nullptr ? full_limiters(plan) : *steering.limiters, plan, result);
+  judge_gaps(plan, study, steering, result);
   return result;
 }
 

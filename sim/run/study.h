@@ -41,6 +41,9 @@ struct Steering {
   /// depends only on the first one. May be null.
   std::shared_ptr<const LaterCourse>* later_course = nullptr;
   GivingUp gives_up{};  ///< the first replication asks it a few hundred times; may be empty
+  /// A search chooses as if there were no gaps, because no design closes them. The verdicts then
+  /// stay, and only the notices say what withholds "met" from its answer.
+  bool is_search = false;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/base/ranges.h"
 #include "sim/run/conclude.h"
@@ -43,23 +44,33 @@ bool was_full(const RunResult& run) {
   });
 }
 
-/// What the other run does that the first does not; empty if they end alike.
-std::string difference(const ScenarioPlan& plan, const RunResult& first, const RunResult& other) {
+/// What the other run does that the first does not.
+struct OtherEnd {
+  std::string text{};                  ///< empty if they end alike
+  std::vector<std::string> worsens{};  ///< empty if the other run is the better one
+};
+
+OtherEnd difference(const ScenarioPlan& plan, const RunResult& first, const RunResult& other) {
+  OtherEnd end;
   if (recovers(first) && has_state(other, EpisodeState::kLasting)) {
-    return "service does not return";
-  }
-  if (recovers(other) && has_state(first, EpisodeState::kLasting)) {
-    return "service returns";
+    end.text = "service does not return";
+  } else if (recovers(other) && has_state(first, EpisodeState::kLasting)) {
+    end.text = "service returns";
   }
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     const ExpectationResult& own = first.expectations[index];
     const Verdict verdict = other.expectations[index].verdict;
     if (verdict != own.verdict && verdict != Verdict::kInconclusive &&
         own.verdict != Verdict::kInconclusive) {
-      return own.text + (verdict == Verdict::kMet ? " is met" : " is missed");
+      if (end.text.empty()) {
+        end.text = own.text + (verdict == Verdict::kMet ? " is met" : " is missed");
+      }
+      if (verdict == Verdict::kMissed) {
+        end.worsens.push_back(own.text);
+      }
     }
   }
-  return {};
+  return end;
 }
 
 }  // namespace
@@ -86,13 +97,18 @@ void note_tipping(const ScenarioPlan& plan,
       return;
     }
     events += other.results().front().events;
-    if (const std::string end = difference(plan, result, conclude(plan, other.results()));
-        !end.empty()) {
-      result.notices.add(NoticeCode::kTipping,
-                         "",
-                         worded("Runs of this fault tip either way: with --seed {seed}, {end}; "
-                                "napkin check judges many runs",
-                                {{"seed", std::to_string(runs.seed)}, {"end", end}}));
+    if (const OtherEnd end = difference(plan, result, conclude(plan, other.results()));
+        !end.text.empty()) {
+      Notice notice =
+          notice_of(NoticeCode::kTipping,
+                    "",
+                    worded("Runs of this fault tip either way: with --seed {seed}, {end}; "
+                           "napkin check judges many runs",
+                           {{"seed", std::to_string(runs.seed)}, {"end", end.text}}));
+      if (!end.worsens.empty()) {
+        notice.risk = Risk{.worsens = end.worsens};
+      }
+      result.notices.add(std::move(notice));
       return;
     }
   }

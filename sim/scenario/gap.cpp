@@ -41,7 +41,10 @@ GapCondition read_gap_condition(const Node& item) {
   GapCondition condition{.text = item.text()};
   for (std::string_view rest = item.text(); !rest.empty();) {
     GapCondition::Term term{.name = std::string(take_until(rest, " "))};
-    if (term.name == "with" || term.name == "without") {
+    if (term.name == "not") {
+      term.is_negated = true;
+      term.name = take_until(rest, " ");
+    } else if (term.name == "with" || term.name == "without") {
       term.kind = term.name == "with" ? Kind::kWithKey : Kind::kWithoutKey;
       term.name = take_until(rest, " ");
     } else if (rest.starts_with("> ")) {
@@ -58,7 +61,11 @@ GapCondition read_gap_condition(const Node& item) {
 Risk read_risk(const Node& item) {
   const std::string& what = item.at("what").text();
   Risk risk{.worsens = collected(item.at("worsens").items(), &Node::text),
-            .effect = item.at("effect").text()};
+            .effect = item.at("effect").text(),
+            .remedy = item.at("remedy").text(),
+            .name = item.at("name").text(),
+            .only_lengthens = item.at("lengthens").text() == "true",
+            .is_unknown = !item.at("depends_on").text().empty()};
   require_of_gap(item.at("worsens").is_list() == item.at("when").is_list() &&
                      (risk.worsens.empty() || !risk.effect.empty()),
                  what,
@@ -72,7 +79,7 @@ Risk read_risk(const Node& item) {
   const bool needs_size = std::ranges::any_of(risk.worsens, [](const std::string& one) {
     return one == Risk::kOutage || one == Risk::kLatency;
   });
-  require_of_gap(needs_size == (risk.times > 1 || risk.seconds > 0),
+  require_of_gap(!needs_size || risk.times > 1 || risk.seconds > 0,
                  what,
                  "an outage or a latency needs by, as a time or a factor");
   return risk;
@@ -106,12 +113,13 @@ Gap read_gap(const Node& item) {
           .kinds = collected(item.at("kinds").items(), &Node::text),
           .assumes = item.at("assumes").text(),
           .risk = read_risk(item),
-          .hits_one_server = item.at("one_server").text() == "true"};
+          .hits_one_server = item.at("one_server").text() == "true",
+          .is_sized_by_run = item.at("by").text() == "value"};
   std::erase(gap.what, '`');
   for (const NodeEntry& entry : item.entries()) {
     require_of_gap(is_among(entry.key,
                             "what when harmless behind hides_limit hides_harm kinds assumes "
-                            "worsens by one_server effect"),
+                            "worsens by one_server lengthens effect name remedy depends_on"),
                    gap.what,
                    "unknown key " + entry.key);
   }

@@ -21,6 +21,7 @@ struct GapCondition {
     std::string name{};
     double limit = 0;
     QuantityKind unit = QuantityKind::kCount;
+    bool is_negated = false;
   };
 
   std::string text;
@@ -38,6 +39,7 @@ struct Gap {
   std::string assumes{};  ///< "4 partitions", if it is a default that the product does not have
   Risk risk{};            ///< Its effect may have the place {value}, for the figure of the run.
   bool hits_one_server = false;
+  bool is_sized_by_run = false;  ///< The figure of the run is the amount of the harm.
 };
 
 /// The text of a data file that the build has put into the program.

@@ -177,6 +177,14 @@ void add_own_settings(const Node& root, Product& product) {
       product.settings.push_back({.name = name.text(), .is_harmless = true, .why_harmless = why});
     }
   }
+  for (const Node& name : root.at("only_in_faults").items()) {
+    require_of_product(find_in(product.settings, name.text(), &OwnSetting::name) != nullptr,
+                       product.name,
+                       "only_in_faults names an unknown setting");
+    for (OwnSetting& setting : product.settings) {
+      setting.needs_fault = setting.needs_fault || setting.name == name.text();
+    }
+  }
 }
 
 ProductMove read_product_move(const Node& item, std::string_view name) {
@@ -228,6 +236,7 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
                 "in_memory",
                 "settings",
                 "not_modelled",
+                "only_in_faults",
                 "harmless",
                 "moves",
                 "lacks",

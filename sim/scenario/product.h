@@ -53,6 +53,7 @@ struct OwnSetting {
   bool is_implied = false;
   bool is_harmless = false;    ///< napkin ignores it, and no verdict depends on it
   std::string why_harmless{};  ///< with its source, if it has one
+  bool needs_fault = false;    ///< it changes nothing while no server fails or changes
 };
 
 /// One way in which a product moves data.

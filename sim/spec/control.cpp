@@ -175,10 +175,9 @@ void declare_intervals(Declaration<ControllerKeys>& keys) {
       .less()
       .usual("100ms", "1h");
   keys.duration("scrape", &ControllerKeys::scrape)
-      .at_least("1ms")
       .help(
           "the measure is sampled at this interval, and each decision uses the last sample; "
-          "default: it is up to date")
+          "with 0s, as by default, it is up to date")
       .setting()
       .less("", "more metrics are collected")
       .usual("10s", "1h");
@@ -274,19 +273,20 @@ class ControllerReader {
                    "a controller cannot watch the largest or smallest value",
                    "for example, write p99(view), utilisation(web) or length(orders)");
     }
-    Control control{.name = part_.name,
-                    .measure = *measure,
-                    .watch = keys_.watch,
-                    .component = keys_.change.component,
-                    .setting = keys_.change.name,
-                    .is_size = is_size_,
-                    .unit = *unit,
-                    .every = keys_.every,
-                    .scrape = keys_.scrape,
-                    .is_kubernetes = keys_.is_kubernetes,
-                    .replaces_hung = !keys_.is_kubernetes || has_own_replacement(),
-                    .takes = keys_.takes,
-                    .cool_down = keys_.cool_down};
+    Control control{
+        .name = part_.name,
+        .measure = *measure,
+        .watch = keys_.watch,
+        .component = keys_.change.component,
+        .setting = keys_.change.name,
+        .is_size = is_size_,
+        .unit = *unit,
+        .every = keys_.every,
+        .scrape = keys_.scrape >= std::chrono::milliseconds(1) ? keys_.scrape : std::nullopt,
+        .is_kubernetes = keys_.is_kubernetes,
+        .replaces_hung = !keys_.is_kubernetes || has_own_replacement(),
+        .takes = keys_.takes,
+        .cool_down = keys_.cool_down};
     control.keep = wanted_value(*measure);
     control.keeps_cores = keys_.keep.text().ends_with('m');
     control.below = quantity(keys_.below, measure->kind);

@@ -304,6 +304,8 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.key("expect", &ScenarioKeys::expect, node_of(texts_info()))
       .optional()
       .help("objectives, such as p99(send) < 200ms");
+  keys.list_of("accept_gaps", &ScenarioKeys::accept_gaps, values::text())
+      .help("known gaps that leave no objective inconclusive, by the names that an answer gives");
   keys.list_of("claims", &ScenarioKeys::claims, values::object<Claim>())
       .help("published statements to compare with the simulation");
   keys.key("planning", &ScenarioKeys::params, checked_section<PlanningKeys>())

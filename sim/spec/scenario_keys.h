@@ -107,6 +107,7 @@ struct ScenarioKeys {
   RunKeys run;
   std::vector<TimelineEntry> timeline;
   Node expect;  ///< read by read_expectations
+  std::vector<std::string> accept_gaps;
   std::vector<Claim> claims;
   std::optional<std::string> cases;  ///< read by read_cases
 };

@@ -8,6 +8,7 @@
 
 #include <fmt/args.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/ranges.h"
 
@@ -62,7 +63,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kUnknown},
     {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kLaterGap},
     {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kUnknown},
-    {NoticeCode::kTipping, "tipping", NoticeWeight::kLaterGap},
+    {NoticeCode::kTipping, "tipping", NoticeWeight::kMixed},
     {NoticeCode::kIdleFault, "idle_fault", NoticeWeight::kGap},
     {NoticeCode::kFewMisses, "few_misses", NoticeWeight::kUnknown},
     {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kMixed},
@@ -189,6 +190,10 @@ bool Notice::awaits_further_runs() const {
   return type_of(code).weight == NoticeWeight::kLaterGap;
 }
 
+const std::string& Notice::effect() const {
+  return risk && !risk->effect.empty() ? risk->effect : text;
+}
+
 std::string Notice::gap_name() const {
   return risk && !risk->name.empty() ? risk->name : std::string(to_string(code));
 }
@@ -271,6 +276,23 @@ Notices Notices::only(const Filter& filter) const {
 
 Notices Notices::only(NoticeCode code) const {
   return only([code](const Notice& one) { return one.code == code; });
+}
+
+std::string Notices::why_withheld() const {
+  const std::vector<Notice> gaps = only(&Notice::withholds).ranked();
+  if (gaps.empty()) {
+    return "";
+  }
+  std::vector<std::string> names;
+  for (const Notice& gap : gaps) {
+    add_once(names, gap.gap_name());
+  }
+  const std::string remedy = gaps.front().risk.value_or(Risk{}).remedy;
+  return fmt::format("{}; {}accept {} with accept_gaps: [{}]",
+                     gaps.front().effect(),
+                     remedy.empty() ? "you can " : remedy + ", or ",
+                     names.size() == 1 ? "this gap" : "all gaps",
+                     fmt::join(names, ", "));
 }
 
 std::vector<Notice> Notices::ranked() const {

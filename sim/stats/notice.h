@@ -79,6 +79,9 @@ struct Notice {
   /// The name that accepts this gap.
   [[nodiscard]] std::string gap_name() const;
 
+  /// A clause that says what the gap could do.
+  [[nodiscard]] const std::string& effect() const;
+
   /// True if it may stand on a first screen: all but the notes that explain nothing in the run.
   [[nodiscard]] bool is_prominent() const;
 
@@ -133,6 +136,10 @@ struct Notices {
 
   [[nodiscard]] Notices only(const Filter& filter) const;
   [[nodiscard]] Notices only(NoticeCode code) const;
+
+  /// What the first gap that withholds "met" could do, and how to decide or accept all of them.
+  /// Empty if there is none.
+  [[nodiscard]] std::string why_withheld() const;
 
   /// The remarks, the most important first.
   [[nodiscard]] std::vector<Notice> ranked() const;

@@ -25,8 +25,15 @@ struct Risk {
   double amount = 0;     ///< A named measure is worse by this much, in its own unit.
   std::string remedy{};  ///< The edit or the fact that would decide, as an imperative clause.
   std::string name{};    ///< It accepts a limitation of a model; other gaps go by their code.
+  bool only_lengthens = false;  ///< It makes an outage longer, and causes none.
+  bool is_unknown = false;  ///< The harm depends on an input that napkin lacks, so it is a doubt.
 
   friend bool operator==(const Risk&, const Risk&) = default;
 };
+
+/// The names of the limitations that a model raises in its code, and not by a condition in a file.
+inline constexpr std::string_view kOutlivedBalancer = "outlived_balancer";
+inline constexpr std::string_view kLastingHits = "lasting_hits";
+inline constexpr std::string_view kGapsInCode[] = {kOutlivedBalancer, kLastingHits};
 
 }  // namespace napkin

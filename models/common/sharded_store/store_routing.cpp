@@ -255,7 +255,8 @@ void ShardedStore::note_outdated_readers(Notices& notices) const {
                "other replicas would get these reads",
                {{"store", name()}}),
         {.worsens = {std::string(Risk::kCapacity)},
-         .effect = "behind a proxy, the remaining replicas of " + name() + " would get all reads"});
+         .effect = "behind a proxy, the remaining replicas of " + name() + " would get all reads",
+         .is_unknown = true});
   }
 }
 

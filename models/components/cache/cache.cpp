@@ -221,7 +221,15 @@ CacheCounts Cache::counts() const {
 }
 
 void Cache::report(ComponentResult& result) const {
-  report_fill(name(), counts(), cache_profile_of(options_), result);
+  const CacheCounts sum = counts();
+  report_fill(name(), sum, cache_profile_of(options_), result);
+  if (!result.caches.empty() && sum.stored && options_.memory.memory) {
+    CacheFill& fill = result.caches.back();
+    fill.objects = static_cast<double>(sum.objects);
+    fill.stored_bytes = static_cast<double>(*sum.stored);
+    fill.room_bytes =
+        static_cast<double>(*options_.memory.memory) * static_cast<double>(servers_.size());
+  }
 }
 
 std::optional<std::uint64_t> Cache::ring_version() const {

@@ -76,9 +76,12 @@ void judge_unreached(const ScenarioPlan& plan,
         one.type == PhaseType::kWriteBack || (is_turn(one) && one.next_phase < result.duration);
     return std::tuple(says_little, one.next_phase, one.type, one.subject, one.detail);
   });
-  std::optional<Notice> doubt;
+  bool has_doubt = false;
+  std::vector<std::string> endangered;
   for (const SlowProcess& process : unreached) {
     bool matters = plan.expectations.empty() && process.harm_most > 0.01;
+    // Only a number in its text suggests a threshold of a script.
+    Risk risk{.is_unknown = process.type == PhaseType::kScriptThreshold};
     for (const std::size_t index : tested) {
       const Expectation& objective = plan.expectations[index];
       ExpectationResult& own = result.expectations[index];
@@ -89,18 +92,23 @@ void judge_unreached(const ScenarioPlan& plan,
         withhold(notice_of_unreached(plan, result, process, true), own, result);
       } else {
         matters = true;
+        risk.worsens.push_back(own.text);
       }
     }
-    if (matters && !process.is_likely_harmless && !doubt) {
-      doubt = notice_of_unreached(plan, result, process, false);
+    const auto is_new = [&](const std::string& one) { return find_in(endangered, one) == nullptr; };
+    if (matters && !process.is_likely_harmless &&
+        (!has_doubt || (!risk.is_unknown && std::ranges::any_of(risk.worsens, is_new)))) {
+      Notice doubt = with_risk(notice_of_unreached(plan, result, process, false), risk);
+      if (!risk.is_unknown && find_in(plan.keys.accept_gaps, doubt.gap_name()) == nullptr) {
+        endangered = joined(std::move(endangered), risk.worsens);
+      }
+      result.notices.add(std::move(doubt));
+      has_doubt = true;
     }
   }
   std::erase_if(unreached, is_drift);
-  if (doubt) {
-    result.notices.add(std::move(*doubt));
-  } else if (const auto* const own =
-                 find_in(unreached, PhaseType::kOwnAlgorithm, &SlowProcess::type);
-             own != nullptr && !tested.empty()) {
+  if (const auto* const own = find_in(unreached, PhaseType::kOwnAlgorithm, &SlowProcess::type);
+      !has_doubt && own != nullptr && !tested.empty()) {
     const Time until = std::max(result.duration, result.later_run.until);
     result.notices.add(
         NoticeCode::kUnjudged,
