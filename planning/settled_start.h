@@ -5,17 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "sim/model/settled_keys.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
-
-/// The overrides that start each autoscaled fleet with the size that the first load of the run
-/// needs. A real fleet has followed its load for hours.
-[[nodiscard]] std::vector<std::string> settled_sizes(const ScenarioPlan& plan);
-
-/// These, and the overrides that settle the caches. With them, a run begins as a plan does.
-[[nodiscard]] std::vector<std::string> settled_settings(const ScenarioPlan& plan);
 
 /// A notice for each objective that `written` misses, and that is met after these settings.
 [[nodiscard]] Notices cold_start_notices(const RunResult& written,

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "planning/held_peaks.h"
 #include "planning/run_size.h"
 #include "sim/compile/load_request.h"
+#include "sim/model/held_peaks.h"
 
 namespace napkin::planning {
 

@@ -135,6 +135,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
 ScenarioPlan plan_scenario(const ScenarioTree& tree, Diagnostics& diagnostics) {
   ScenarioPlan plan;
   plan.root = tree.root;
+  plan.tree = std::make_shared<const ScenarioTree>(tree);
   if (tree.root) {
     try {
       read_plan(tree, plan, diagnostics);
@@ -148,6 +149,28 @@ ScenarioPlan plan_scenario(const ScenarioTree& tree, Diagnostics& diagnostics) {
     }
   }
   return plan;
+}
+
+std::optional<ScenarioPlan> with_changed_components(const ScenarioPlan& plan,
+                                                    const std::vector<std::string>& settings) {
+  if (settings.empty()) {
+    return plan;
+  }
+  Diagnostics diagnostics;
+  ScenarioTree tree = *plan.tree;
+  for (const std::string& setting : settings) {
+    tree.root = apply_setting(tree.root, read_setting(setting, diagnostics), {}, diagnostics);
+  }
+  ScenarioPlan read = plan_scenario(tree, diagnostics);
+  if (!diagnostics.empty()) {
+    return std::nullopt;
+  }
+  ScenarioPlan changed = plan;
+  changed.parts = std::move(read.parts);
+  changed.controls = std::move(read.controls);
+  changed.root = std::move(read.root);
+  changed.tree = std::move(read.tree);
+  return changed;
 }
 
 }  // namespace napkin

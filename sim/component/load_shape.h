@@ -40,6 +40,7 @@ struct LoadShape {
   std::vector<Point> curve{};  ///< empty if the rate is constant or unknown
   Duration day{0};             ///< after which the curve repeats; 0: it does not
   Duration day_start{0};       ///< the place in such a curve at which a run begins
+  std::string day_start_key{};
 
   std::vector<KeyChange> evenly{};  ///< turn its random arrivals into evenly spaced ones
 

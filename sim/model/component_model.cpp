@@ -64,6 +64,7 @@ void add_load(ComponentModel& model) {
   };
   complete(model.load->scale_key);
   complete(model.load->spikes_key);
+  complete(model.load->day_start_key);
   for (KeyChange& change : model.load->evenly) {
     complete(change.path);
   }

@@ -60,9 +60,10 @@ struct ScenarioPlan {
   std::vector<Claim> claims;
   std::vector<Control> controls;  ///< of the components that are controllers
   std::vector<Case> cases;
-  std::optional<PrecisionGoal> until;  ///< replications are added until it is reached
-  Node root;                           ///< the scenario after parameter substitution
-  std::vector<Diagnostic> warnings;    ///< probable mistakes that do not prevent a run
+  std::optional<PrecisionGoal> until;          ///< replications are added until it is reached
+  Node root;                                   ///< the scenario after parameter substitution
+  std::shared_ptr<const ScenarioTree> tree{};  ///< from which it was read
+  std::vector<Diagnostic> warnings;            ///< probable mistakes that do not prevent a run
   /// From then on, the rest of a copy and its catch-up take no time, and each further step at most
   /// 10 s. `plan --move` reaches the cut-over of a long move in this way.
   Time skips_copies_from = kTimeMax;

@@ -69,6 +69,7 @@ LoadShape shape_of(const ArrivalKeys& keys) {
   } else if (keys.daily) {
     load.day = keys.daily->day;
     load.day_start = keys.daily->start;
+    load.day_start_key = "arrivals.daily.start";
     add_peak_of_day(*keys.daily, keys.times, load);
   }
   return load;

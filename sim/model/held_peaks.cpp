@@ -1,4 +1,4 @@
-#include "planning/held_peaks.h"
+#include "sim/model/held_peaks.h"
 
 #include <algorithm>
 
@@ -8,7 +8,7 @@
 #include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 namespace {
 
@@ -108,4 +108,24 @@ std::vector<std::string> peak_settings(const ScenarioPlan& plan, const PeakWindo
   return settings_of(changes);
 }
 
-}  // namespace napkin::planning
+std::optional<std::vector<std::string>> later_in_day(const ScenarioPlan& plan, Duration delay) {
+  const SystemModel model(plan);
+  std::vector<KeyChange> changes;
+  for (const ComponentModel& component : model.components()) {
+    const std::optional<LoadShape>& load = component.load;
+    if (!load || load->period <= 0s) {
+      continue;
+    }
+    const Duration start = (load->day_start + delay % load->day + load->day) % load->day;
+    const KeyChange change{load->day_start_key, format_quantity(start)};
+    const KeyChange* const known = find_in(changes, change.path, &KeyChange::path);
+    if (known == nullptr) {
+      changes.push_back(change);
+    } else if (known->value != change.value) {
+      return std::nullopt;
+    }
+  }
+  return settings_of(changes);
+}
+
+}  // namespace napkin

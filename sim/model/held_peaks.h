@@ -7,7 +7,7 @@
 
 #include "sim/spec/scenario_plan.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 /// The time in which a run must contain the peaks of the load.
 struct PeakWindow {
@@ -21,4 +21,9 @@ struct PeakWindow {
 [[nodiscard]] std::vector<std::string> peak_settings(const ScenarioPlan& plan,
                                                      const PeakWindow& window);
 
-}  // namespace napkin::planning
+/// The overrides that begin the run later in the day. Unlike held peaks, they keep the distances
+/// between the peaks of several daily loads. Nothing if one key stands for different hours.
+[[nodiscard]] std::optional<std::vector<std::string>> later_in_day(const ScenarioPlan& plan,
+                                                                   Duration delay);
+
+}  // namespace napkin
