@@ -1,5 +1,6 @@
 // Each end of a connection learns by itself that the other one has gone: a device by its
 // heartbeats, and a server by its pings.
+#include <algorithm>
 #include <utility>
 
 #include "models/components/push_service/push_server.h"
@@ -7,14 +8,32 @@
 namespace napkin::components {
 
 PushService::Pinger::Pinger(PushService& service, Server& server, const Pings& pings)
-    : checker_(server.host(), {.every = pings.every, .timeout = pings.timeout}, std::nullopt) {
+    : server_(server),
+      last_wait_(std::min<Duration>(pings.timeout / 4, 2s)),
+      checker_(server.host(),
+               {.every = pings.every, .timeout = pings.timeout - last_wait_},
+               std::nullopt) {
   for (const Devices& devices : service.devices_) {
     const std::size_t first = doors_.size() * service.views();
     Door& door = doors_.emplace_back(devices.way->phones());
+    LivenessPort& port = ports_.emplace_back(door, LivenessPort::Needs::kProcess);
     for (std::size_t group = first; group < first + service.views(); ++group) {
-      checker_.watch(door, [&server, group](bool is_up) { server.on_ping(group, is_up); });
+      checker_.watch(door, [this, &port, group](bool is_up) {
+        if (is_up) {
+          server_.on_ping(group, true);
+        } else {
+          server_.host().tasks().spawn(ping_again(port, group));
+        }
+      });
     }
   }
+}
+
+/// TCP repeats a ping until its timeout, so a shorter outage closes no connection. One attempt at
+/// the end of that time stands for all repeats.
+Task<void> PushService::Pinger::ping_again(LivenessPort& port, std::size_t group) {
+  const bool is_answered = co_await port.answers(server_.host(), last_wait_);
+  server_.on_ping(group, is_answered);
 }
 
 std::size_t PushService::views() const {

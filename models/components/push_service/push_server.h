@@ -103,7 +103,12 @@ class PushService::Pinger {
     Task<Reply> handle(const Request&, Packet&) override { co_return Reply{}; }
   };
 
+  Task<void> ping_again(LivenessPort& port, std::size_t group);
+
+  Server& server_;
+  Duration last_wait_;  // the end of the timeout, for the second attempt
   std::deque<Door> doors_;
+  std::deque<LivenessPort> ports_;  // by door
   HealthChecker checker_;
 };
 
