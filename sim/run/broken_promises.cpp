@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include <fmt/format.h>
 
-#include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/history/store_history.h"
 #include "sim/measure/assessment.h"
 
