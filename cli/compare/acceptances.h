@@ -1,8 +1,6 @@
 // The file napkin.accepted, whose new lines accept rows of a comparison.
 #pragma once
 
-#include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -28,8 +26,9 @@ class Acceptances {
 
  private:
   BaseCommit& base_;
-  std::map<std::string, std::string> reasons_;  // by "designs/shop.yaml: cost"
-  std::set<std::string> used_;
+  std::vector<std::string> removed_;  // lines that only the base has
+  std::vector<std::string> lines_;    // the new ones: "designs/shop.yaml: cost # the sale"
+  std::vector<std::string> used_;     // the changes of those that have accepted a row
 };
 
 }  // namespace napkin::cli

@@ -1,6 +1,7 @@
 #include "cli/compare/common_test.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 #include <string>
@@ -140,6 +141,26 @@ double arrivals_per_second(const RunResult& result) {
   return result.per_second(arrived);
 }
 
+/// Those that get fewer requests, beyond chance. If none does, all that users call.
+std::vector<std::string> operations_with_less_load(const RunResult& older, const RunResult& newer) {
+  constexpr double kLossMin = 0.01;
+  std::vector<std::string> all;
+  std::vector<std::string> fewer;
+  for (const OperationResult& old : older.operations) {
+    if (old.in_background || old.tally.arrived == 0) {
+      continue;
+    }
+    const auto* const now = find_in(newer.operations, old.name, &OperationResult::name);
+    const double noise = std::max(2 / std::sqrt(static_cast<double>(old.tally.arrived)), kLossMin);
+    all.push_back(old.name);
+    if (now == nullptr ||
+        newer.per_second(now->tally.arrived) < (1 - noise) * older.per_second(old.tally.arrived)) {
+      fewer.push_back(old.name);
+    }
+  }
+  return fewer.empty() ? all : fewer;
+}
+
 /// The mean of a run.
 double harmed_in(const RunResult& result) {
   double sum = 0;
@@ -204,9 +225,10 @@ std::vector<reports::GateRow> milder_test(const TakenTest& older, const TakenTes
     const Time end = test.result.duration;
     return sent_by_users(test.plan, end - end / 20, end);
   };
-  const auto add_load = [&rows](double before, double after, double share) {
+  const auto add_load = [&](double before, double after, double share) {
     if (after < share * before && rows.empty()) {
       rows.push_back({"load", Verdict::kMissed, "", "1/s", before, after});
+      rows.back().operations = operations_with_less_load(older.result, newer.result);
     }
   };
   add_load(load_of(older.plan), load_of(newer.plan), kLessLoad);

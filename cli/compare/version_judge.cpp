@@ -16,6 +16,7 @@
 #include "reports/files/digest.h"
 #include "reports/notice_text.h"
 #include "sim/base/ranges.h"
+#include "sim/run/compared_values.h"
 #include "sim/run/later/afterwards.h"
 #include "sim/scenario/bases.h"
 #include "sim/schema/data_file_watch.h"
@@ -177,6 +178,12 @@ std::vector<reports::GateRow> VersionJudge::rows_of(const Pair& pair, const Side
                                  : std::vector<reports::GateRow>()) {
     if (find_in(rows, row.name, &reports::GateRow::name) == nullptr) {
       rows.push_back(std::move(row));
+    }
+  }
+  for (const Change& change : changes) {
+    if (auto* const row = find_in(rows, change.name, &reports::GateRow::name);
+        row != nullptr && change.is_of_event()) {
+      row->operations = operations_harmed_by(change.measure.target, second, now);
     }
   }
   return rows;

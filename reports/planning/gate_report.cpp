@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "planning/estimate_lines.h"
+#include "sim/base/encoding.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -239,6 +240,33 @@ void add_acceptance(const std::vector<std::string>& lines,
 
 }  // namespace
 
+std::string as_accepted_text(std::string_view text) {
+  constexpr std::u32string_view kSpaces = U" \t\n\v\f\r\u00A0";
+  std::string words;
+  bool after_space = false;
+  while (!text.empty()) {
+    const CodePoint point = first_code_point(text);
+    const std::string_view letter = text.substr(0, point.length);
+    text.remove_prefix(point.length);
+    if (point.valid && kSpaces.contains(point.value)) {
+      after_space = true;
+    } else if (letter != kByteOrderMark) {
+      words += after_space && !words.empty() ? " " : "";
+      words += point.valid && point.value != 0
+                   ? std::string(letter)
+                   : fmt::format("%{:02X}", static_cast<unsigned char>(letter.front()));
+      after_space = false;
+    }
+  }
+  return words;
+}
+
+std::string acceptance_of(const std::string& file, const std::string& row) {
+  const std::string change = as_accepted_text(file + ": " + row);
+  // A line that begins with # is a comment, and its reader drops one folder "." at the start.
+  return (change.starts_with('#') || change.starts_with(".\\") ? "./" : "") + change + " #";
+}
+
 Verdict GatedDesign::verdict() const {
   return worst_among(joined(collected(rows, &GateRow::counted),
                             {error.empty() ? Verdict::kMet : Verdict::kInconclusive}));
@@ -294,7 +322,7 @@ Findings findings_of(const GateReport& report, const std::string& command) {
     for (const GateRow& row : design.rows) {
       if (design.error.empty() && row.counted() != Verdict::kMet &&
           row.counted() == design.verdict()) {
-        lines.push_back(fmt::format("{}: {} #", design.file, row.name));
+        lines.push_back(acceptance_of(design.file, row.name));
       }
     }
   }

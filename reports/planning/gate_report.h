@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "reports/checked_scenario.h"
@@ -15,6 +16,12 @@ namespace napkin::reports {
 
 /// The file at the top of a repository whose new lines accept changes.
 inline constexpr const char* kAcceptedFile = "napkin.accepted";
+
+/// A text as that file has it: valid UTF-8 on one line, with single spaces between its words.
+[[nodiscard]] std::string as_accepted_text(std::string_view text);
+
+/// The start of the line that accepts a row, up to the `#` before its reason.
+[[nodiscard]] std::string acceptance_of(const std::string& file, const std::string& row);
 
 /// A value, an operation or an objective in two versions of a design.
 struct GateRow {
@@ -29,6 +36,8 @@ struct GateRow {
   bool is_compared = true;         ///< false: neither version has a value
   bool is_better = false;          ///< certainly
   std::optional<double> margin{};  ///< half the 95% interval of the change
+  /// Of an outage or the load: the operations that it concerns. In no JSON.
+  std::vector<std::string> operations{};
 
   [[nodiscard]] Verdict counted() const { return accepted.empty() ? verdict : Verdict::kMet; }
 };

@@ -40,19 +40,29 @@ Duration time_covered(const std::vector<Episode>& episodes) {
   return sum;
 }
 
+/// For each entry of the timeline, such as "kill web[0]"; empty for a repair.
+std::vector<std::string> compared_event_names(const ScenarioPlan& plan) {
+  std::map<std::string, int> seen;
+  return collected(plan.keys.timeline, [&seen](const TimelineEntry& written) {
+    if (written.kind->traits.harm == Harm::kRepairs) {
+      return std::string();
+    }
+    const std::string name = fmt::format("{} {}", written.kind->name(), written.verb->target());
+    const int number = ++seen[name];
+    return number > 1 ? fmt::format("{}, {}", name, number) : name;
+  });
+}
+
 void add_events(const ScenarioPlan& plan,
                 const RunResult& replication,
                 const std::vector<Episode>& episodes,
                 std::vector<NamedValue>& values) {
-  std::map<std::string, int> seen;
-  for (std::size_t entry = 0; entry < plan.keys.timeline.size(); ++entry) {
-    const TimelineEntry& written = plan.keys.timeline[entry];
-    if (written.kind->traits.harm == Harm::kRepairs) {
+  const std::vector<std::string> names = compared_event_names(plan);
+  for (std::size_t entry = 0; entry < names.size(); ++entry) {
+    const std::string& name = names[entry];
+    if (name.empty()) {
       continue;
     }
-    std::string name = fmt::format("{} {}", written.kind->name(), written.verb->target());
-    const int number = ++seen[name];
-    name += number > 1 ? fmt::format(", {}", number) : "";
     std::vector<Episode> own = episodes;
     std::erase_if(own, [&](const Episode& one) {
       return !one.began_with || replication.timeline[*one.began_with].entry != entry;
@@ -126,6 +136,21 @@ void add_compared_values(const ScenarioPlan& plan,
   for (const OperationResult& operation : replication.operations) {
     add_calm_times(replication, operation, episodes, values);
   }
+}
+
+std::vector<std::string> operations_harmed_by(const std::string& event,
+                                              const ScenarioPlan& plan,
+                                              const RunResult& result) {
+  const std::vector<std::string> names = compared_event_names(plan);
+  const auto entry = static_cast<std::size_t>(std::ranges::find(names, event) - names.begin());
+  std::vector<std::string> operations;
+  for (const Episode& one : result.episodes) {
+    if (one.kind != EpisodeKind::kRepeated && one.began_with &&
+        result.timeline[*one.began_with].entry == entry) {
+      add_once(operations, one.operation);
+    }
+  }
+  return operations;
 }
 
 }  // namespace napkin

@@ -2,6 +2,7 @@
 // faults with its calm times, so a change of either can hide in them.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "sim/spec/scenario_plan.h"
@@ -18,5 +19,10 @@ namespace napkin {
 void add_compared_values(const ScenarioPlan& plan,
                          const RunResult& replication,
                          std::vector<NamedValue>& values);
+
+/// The operations whose episodes make up `outage(EVENT)` and `harmed(EVENT)`.
+[[nodiscard]] std::vector<std::string> operations_harmed_by(const std::string& event,
+                                                            const ScenarioPlan& plan,
+                                                            const RunResult& result);
 
 }  // namespace napkin
