@@ -40,7 +40,9 @@ void check_in_force(Node root,
   }
   const std::string text = yaml_text(root);
   for (const Setting& setting : point) {
-    if (yaml_text(apply_setting(root, setting, {}, ignored)) != text) {
+    // A key can be removed only once.
+    if (setting.value != "null" && setting.value != "~" &&
+        yaml_text(apply_setting(root, setting, {}, ignored)) != text) {
       throw UsageError(
           fmt::format("napkin: the sweep would not use {}={}\n"
                       "  hint: another --vary, --seed or a budget sets the same value\n",

@@ -20,17 +20,6 @@ namespace napkin {
 
 namespace {
 
-// A key without a value changes nothing; only an explicit null removes a key.
-bool takes_out(const Node& node) {
-  return node.is_null() && !node.text().empty();
-}
-
-bool says_something_else(const Node& base, const Node& above) {
-  const Node kind = above.at("kind");
-  const bool other_kind = kind && base.at("kind") && base.at("kind").text() != kind.text();
-  return other_kind || (looks_like_law(base) && looks_like_law(above));
-}
-
 constexpr std::size_t kBasesMax = 16;
 constexpr const char* kExtends = "extends";
 
@@ -82,6 +71,16 @@ Node merged_like(const Node& base, const Node& above, const Product* product) {
 }
 
 }  // namespace
+
+bool takes_out(const Node& value) {
+  return value.is_null() && !value.text().empty();
+}
+
+bool says_something_else(const Node& base, const Node& above) {
+  const Node kind = above.at("kind");
+  const bool other_kind = kind && base.at("kind") && base.at("kind").text() != kind.text();
+  return other_kind || (looks_like_law(base) && looks_like_law(above));
+}
 
 Node without(const Node& map, const std::vector<std::string>& keys) {
   std::vector<NodeEntry> entries = map.entries();

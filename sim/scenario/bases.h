@@ -14,6 +14,12 @@ namespace napkin {
 /// Components of different `kind` and distributions are replaced as a whole.
 [[nodiscard]] Node merge(const Node& base, const Node& above);
 
+/// True for an explicit null, which removes its key. A key without a value changes nothing.
+[[nodiscard]] bool takes_out(const Node& value);
+
+/// True if the map `above` replaces `base` as a whole.
+[[nodiscard]] bool says_something_else(const Node& base, const Node& above);
+
 /// The map without some of its keys.
 [[nodiscard]] Node without(const Node& map, const std::vector<std::string>& keys);
 

@@ -15,6 +15,10 @@
 #include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/common_names.h"
+#include "sim/scenario/library.h"
+#include "sim/scenario/own_settings.h"
+#include "sim/scenario/short_forms.h"
+#include "sim/scenario/with_products.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin {
@@ -39,15 +43,9 @@ constexpr std::array<std::string_view, 15> kSections = {"napkin",
                                                         "sweep",
                                                         "extends"};
 
-// One step in a path: a key, or the index of a list item.
-struct Step {
-  std::string key;
-  std::optional<std::size_t> index;
-};
-
 // Splits "timeline[0].at" into timeline, [0], at; returns nothing if it is not a path.
-std::optional<std::vector<Step>> read_path(std::string_view path) {
-  std::vector<Step> steps;
+std::optional<std::vector<SettingStep>> read_path(std::string_view path) {
+  std::vector<SettingStep> steps;
   while (steps.size() < kStepsMax) {
     const std::size_t dot = path.find('.');
     std::string_view part = path.substr(0, dot);
@@ -79,7 +77,7 @@ std::optional<std::vector<Step>> read_path(std::string_view path) {
   return std::nullopt;
 }
 
-void start_at_section(const Node& root, std::vector<Step>& steps) {
+void start_at_section(const Node& root, std::vector<SettingStep>& steps) {
   const std::string& first = steps.front().key;
   const bool at_top =
       root.find(first) != nullptr || std::ranges::find(kSections, first) != kSections.end();
@@ -105,27 +103,61 @@ std::string meant_by(const std::string& first, const Node& root) {
   return std::string(nearest_name(first, names));
 }
 
-/// Replaces the common names in a path and in its value.
-Node use_own_names(const Node& root,
-                   std::vector<Step>& steps,
-                   const Node& value,
-                   Diagnostics& diagnostics) {
+/// What a setting writes, in the names that the tree has.
+struct SettingValue {
+  Node value{};      ///< for the whole path
+  Node long_form{};  ///< if the last step is the key of a short form: the keys in its place
+};
+
+/// Replaces the common names and the short forms in a path and in its value.
+SettingValue use_own_names(const Node& root,
+                           std::vector<SettingStep>& steps,
+                           const NodeEntry& written,
+                           Diagnostics& diagnostics) {
   Node node = root;
   KeySite site{"scenario"};
-  for (Step& step : steps) {
-    if (has_free_names(step.key)) {
-      return value;
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    if (has_free_names(steps[at].key)) {
+      return {written.value};
     }
-    if (step.index) {
-      node = *step.index < node.items().size() ? Node(node.items()[*step.index]) : Node();
-    } else {
-      site = site_of(node, site);
-      step.key = own_name(site, step.key);
-      site = site_below(site, step.key);
-      node = node.at(step.key);
+    if (const std::optional<std::size_t> index = steps[at].index) {
+      node = *index < node.items().size() ? Node(node.items()[*index]) : Node();
+      continue;
+    }
+    site = site_of(node, site);
+    const std::string key = steps[at].key = own_name(site, steps[at].key);
+    if (at + 1 == steps.size()) {
+      const Node above = Node::map({{key, written.mark, written.value}}, written.mark);
+      // A form that keeps its key replaces the whole value, and is written out later.
+      if (const auto form = long_form_of(above, node, site, {}); form && !form->map.at(key)) {
+        return {.long_form = form->map};
+      }
+    }
+    const std::vector<SettingStep> rest = long_path_of(node, site, std::span(steps).subspan(at));
+    steps.resize(at);
+    steps = joined(std::move(steps), rest);
+    site = site_below(site, steps[at].key);
+    node = node.at(steps[at].key);
+  }
+  return {with_own_names(written.value, node, site, diagnostics)};
+}
+
+/// True if a null for the last key of the path must stay in the tree, because it is meant for a
+/// value or a setting of a product, which come later, or because it is the value of a parameter.
+bool keeps_null(const Node& root, std::span<const SettingStep> steps) {
+  const std::string& key = steps.back().key;
+  Node node = root;
+  for (const SettingStep& step : steps.first(steps.size() - 1)) {
+    node = !step.index                         ? node.at(step.key)
+           : *step.index < node.items().size() ? Node(node.items()[*step.index])
+                                               : Node();
+    const bool is_component = node.at("kind") || node.at("like");
+    if (has_free_names(step.key) ||
+        (is_component && (names_a_setting(key) || sets_key(product_with_library(node), key)))) {
+      return true;
     }
   }
-  return with_own_names(value, node, site, diagnostics);
+  return false;
 }
 
 class SettingWriter {
@@ -133,20 +165,30 @@ class SettingWriter {
   SettingWriter(const Setting& setting, Mark mark, Diagnostics& diagnostics)
       : setting_(setting), mark_(std::move(mark)), diagnostics_(diagnostics) {}
 
-  Node write(const Node& node, std::span<const Step> steps, const Node& value) {
+  /// A null for a key that is not there stays, for the reader to refuse, unless it `may_be_absent`.
+  Node set(const Node& root,
+           std::span<const SettingStep> steps,
+           const Node& value,
+           bool may_be_absent) {
+    removes_ = takes_out(value) && !keeps_null(root, steps);
+    may_be_absent_ = may_be_absent;
+    return write(root, steps, value);
+  }
+
+ private:
+  Node write(const Node& node, std::span<const SettingStep> steps, const Node& value) {
     if (steps.empty()) {
       return node.is_map() && value.is_map() ? merge(node, value) : value;
     }
     return steps.front().index ? write_item(node, steps, value) : write_key(node, steps, value);
   }
 
- private:
   Node refuse(const Node& node, std::string reason) {
     diagnostics_.error(mark_, fmt::format("{} cannot be set: {}", quote(setting_.path), reason));
     return node;
   }
 
-  Node write_item(const Node& node, std::span<const Step> steps, const Node& value) {
+  Node write_item(const Node& node, std::span<const SettingStep> steps, const Node& value) {
     const std::size_t index = *steps.front().index;
     if (index == kFurtherItem && (!node || node.is_null() || node.is_list())) {
       return Node::list(joined(node.items(), {write({}, steps.subspan(1), value)}),
@@ -165,14 +207,16 @@ class SettingWriter {
     return Node::list(std::move(items), node.mark());
   }
 
-  Node write_key(const Node& node, std::span<const Step> steps, const Node& value) {
+  Node write_key(const Node& node, std::span<const SettingStep> steps, const Node& value) {
     // `warm` is either this word or a map.
     if (node && !node.is_map() && !node.is_null() && node.text() != "settled") {
       return refuse(node, fmt::format("{} is not in a map", quote(steps.front().key)));
     }
     std::vector<NodeEntry> entries = node.entries();
     const auto found = std::ranges::find(entries, steps.front().key, &NodeEntry::key);
-    if (found != entries.end()) {
+    if (removes_ && steps.size() == 1 && (found != entries.end() || may_be_absent_)) {
+      std::erase_if(entries, [&](const NodeEntry& one) { return one.key == steps.front().key; });
+    } else if (found != entries.end()) {
       found->value = write(found->value, steps.subspan(1), value);
       found->mark = steps.size() == 1 ? mark_ : found->mark;
     } else {
@@ -184,6 +228,8 @@ class SettingWriter {
   const Setting& setting_;
   Mark mark_;
   Diagnostics& diagnostics_;
+  bool removes_ = false;
+  bool may_be_absent_ = false;
 };
 
 }  // namespace
@@ -194,7 +240,7 @@ std::string shortest_path(const Node& root, std::string path) {
     return path;
   }
   std::string rest = path.substr(kOptional.size());
-  std::vector<Step> steps{{rest.substr(0, rest.find('.')), std::nullopt}};
+  std::vector<SettingStep> steps{{rest.substr(0, rest.find('.')), std::nullopt}};
   start_at_section(root, steps);
   return steps.size() > 1 && steps.front().key == "components" ? rest : path;
 }
@@ -230,7 +276,18 @@ Node apply_setting(const Node& root,
     return root;
   }
   start_at_section(root, *steps);
-  const Node own = use_own_names(root, *steps, value, diagnostics);
+  const SettingValue own = use_own_names(root, *steps, {"", mark, value}, diagnostics);
+  SettingWriter writer(setting, mark, diagnostics);
+  if (own.long_form) {
+    Node changed = root;
+    for (const NodeEntry& entry : own.long_form.entries()) {
+      steps->back().key = entry.key;
+      if (diagnostics.count() == mistakes_before) {
+        changed = writer.set(changed, *steps, entry.value, true);
+      }
+    }
+    return changed;
+  }
   const std::string& first = steps->front().key;
   if (const std::string meant = meant_by(first, root); !meant.empty()) {
     diagnostics.error(Mark{value.mark().source},
@@ -238,7 +295,7 @@ Node apply_setting(const Node& root,
                       fmt::format("did you mean {}?", quote(meant)));
     return root;
   }
-  return SettingWriter(setting, mark, diagnostics).write(root, *steps, own);
+  return writer.set(root, *steps, own.value, false);
 }
 
 }  // namespace napkin

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -18,6 +20,12 @@ struct Setting {
   [[nodiscard]] std::string text() const { return path + "=" + value; }
 };
 
+/// One step in a path: a key, or the index of a list item.
+struct SettingStep {
+  std::string key;
+  std::optional<std::size_t> index;
+};
+
 /// A setting that napkin itself proposes or tries. Its path comes from the SystemModel.
 using KeyChange = Setting;
 
@@ -29,8 +37,9 @@ using KeyChange = Setting;
 
 /// Applies an override to the tree. A path starts at the top of the scenario; if its first name is
 /// not a key there, it may be a parameter or a component. Missing maps are created; list items must
-/// exist. A map is merged with the existing one, but a whole item of a list is replaced. The source
-/// of the new nodes is the override, and relative file names in it start in `folder`.
+/// exist. A map is merged with the existing one, but a whole item of a list is replaced, and `null`
+/// removes a key. The source of the new nodes is the override, and relative file names in it start
+/// in `folder`.
 [[nodiscard]] Node apply_setting(const Node& root,
                                  const Setting& setting,
                                  const std::string& folder,
