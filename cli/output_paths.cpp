@@ -6,8 +6,11 @@
 #include <set>
 #include <system_error>
 
+#include <fmt/format.h>
+
 #include "cli/process/interrupt.h"
 #include "reports/files/atomic_file.h"
+#include "sim/base/printable.h"
 
 namespace napkin::cli {
 
@@ -59,6 +62,22 @@ void write_output(const std::string& path, std::string_view bytes) {
     waiting.emplace();
   }
   reports::write_output_file(path, bytes);
+}
+
+std::string write_result_file(const std::string& path, std::string_view bytes, bool is_partial) {
+  if (!is_partial || !reports::would_replace_content(path)) {
+    write_output(path, bytes);
+    return path;
+  }
+  std::filesystem::path beside = path;
+  beside.replace_extension(".partial" + beside.extension().string());
+  write_output(beside.string(), bytes);
+  std::fflush(stdout);
+  fmt::print(stderr,
+             "napkin: {} keeps its earlier result; the partial one is in {}.\n",
+             printable(path),
+             printable(beside.string()));
+  return beside.string();
 }
 
 }  // namespace napkin::cli

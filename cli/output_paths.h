@@ -18,4 +18,9 @@ void check_outputs(const std::vector<std::string>& outputs, const std::vector<st
 /// Writes as `reports::write_output_file` does. A signal ends the wait for the reader of a pipe.
 void write_output(const std::string& path, std::string_view bytes);
 
+/// The same for a result that a signal or a budget may have cut short. A partial one replaces no
+/// file: it goes to NAME.partial.EXTENSION then, and the standard error says so. Returns the path
+/// that it has written.
+std::string write_result_file(const std::string& path, std::string_view bytes, bool is_partial);
+
 }  // namespace napkin::cli

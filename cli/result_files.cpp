@@ -2,16 +2,20 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <system_error>
 #include <vector>
 
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "cli/process/interrupt.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
 #include "reports/files/result_folder.h"
+#include "sim/base/printable.h"
 #include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
 #include "sim/run/audit_aside.h"
 
 namespace napkin::cli {
@@ -21,7 +25,7 @@ void add_result_folder_options(Command& command, ResultFolderArguments& argument
               &arguments.folder,
               "Folder for the results (results/<scenario>)",
               {.type = "FOLDER"});
-  command.add("--force", &arguments.force, "Write even if the folder contains other files");
+  command.add("--force", &arguments.force, "Write even if the folder has other content");
 }
 
 std::filesystem::path result_folder_of(const ResultFolderArguments& arguments,
@@ -43,7 +47,9 @@ std::filesystem::path result_folder_of(const ResultFolderArguments& arguments,
   return std::filesystem::path("results") / reports::slug(name);
 }
 
-void prepare_result_folder(const std::filesystem::path& folder, bool force) {
+void prepare_result_folder(const std::filesystem::path& folder,
+                           std::string_view main_file,
+                           bool force) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) {
@@ -56,11 +62,41 @@ void prepare_result_folder(const std::filesystem::path& folder, bool force) {
     throw reports::FileError(
         folder, "contains files that napkin did not write; choose another folder or add --force");
   }
+  if (const std::vector<std::string> files = reports::content_of_result_folder(folder).files;
+      !force && !files.empty() && find_in(files, main_file) == nullptr) {
+    throw reports::FileError(folder,
+                             "holds the result of another command; choose another folder with "
+                             "--out, or add --force to replace it");
+  }
+}
+
+SavedFolder save_result_folder(const std::filesystem::path& folder,
+                               const std::vector<reports::OutputFile>& files,
+                               const reports::FolderOptions& options) {
+  SavedFolder saved{folder};
+  if (options.is_partial && reports::content_of_result_folder(folder).is_complete) {
+    saved.path = (folder / "").parent_path();
+    if (saved.path.filename() == "." || saved.path.filename() == "..") {
+      std::error_code ignored;
+      saved.path = std::filesystem::weakly_canonical(folder, ignored);
+    }
+    do {
+      saved.path += ".partial";
+    } while (reports::content_of_result_folder(saved.path).is_complete);
+    saved.message = fmt::format("napkin: {} keeps its complete result; the partial one is in {}.\n",
+                                printable(folder.string()),
+                                printable(saved.path.string()));
+  }
+  reports::write_result_folder(saved.path, files, options);
+  return saved;
+}
+
+void tell_of_saving(const SavedFolder& saved) {
+  std::fflush(stdout);
+  std::fputs(saved.message.c_str(), stderr);
 }
 
 namespace {
-
-constexpr const char* kResultFile = "result.json";
 
 std::int64_t bytes_of(const std::vector<reports::OutputFile>& files) {
   std::int64_t bytes = 0;
@@ -129,27 +165,22 @@ std::vector<reports::OutputFile> render_within(RunResult& result, const WriteOpt
 
 }  // namespace
 
-void write_results(RunResult& result,
-                   const RunPerformance& performance,
-                   const std::filesystem::path& folder,
-                   const WriteOptions& options) {
+SavedFolder try_to_write_results(RunResult& result,
+                                 const RunPerformance& performance,
+                                 const std::filesystem::path& folder,
+                                 const WriteOptions& options) {
+  const bool is_interrupted = Interrupt::signal() != 0;
   std::vector<reports::OutputFile> files;
   if (!calculate_aside("every report", result, [&] { files = render_within(result, options); })) {
     files = {{kResultFile, result_json(result)}};
   }
   files.push_back(reports::performance_file(performance));
-  reports::write_result_folder(folder, files, {.force = options.force});
-}
-
-std::string try_to_write_results(RunResult& result,
-                                 const RunPerformance& performance,
-                                 const std::filesystem::path& folder,
-                                 const WriteOptions& options) {
   try {
-    write_results(result, performance, folder, options);
-    return {};
+    prepare_result_folder(folder, kResultFile, options.force);
+    return save_result_folder(
+        folder, files, {.force = options.force, .is_partial = is_interrupted || !result.complete});
   } catch (const reports::FileError& error) {
-    return fmt::format("napkin: {}\n", error.what());
+    return {.message = fmt::format("napkin: {}\n", error.what())};
   }
 }
 

@@ -3,17 +3,22 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/options.h"
+#include "reports/files/result_folder.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::cli {
 
+/// The file by which the folder of a run is known.
+inline constexpr const char* kResultFile = "result.json";
+
 /// Where a command saves its results: `--out FOLDER --force`.
 struct ResultFolderArguments {
   std::string folder;  ///< empty: derived from the scenario
-  bool force = false;  ///< write even if the folder contains other files
+  bool force = false;  ///< write even if the folder has other files, or another command's result
 };
 
 /// Adds `--out` and `--force`. `arguments` must outlive the command line.
@@ -26,8 +31,25 @@ void add_result_folder_options(Command& command, ResultFolderArguments& argument
                                                      const std::vector<std::string>& settings);
 
 /// Creates the folder and checks that it is writable. Called before the run, so that a long run
-/// does not fail at the end. Throws FileError.
-void prepare_result_folder(const std::filesystem::path& folder, bool force);
+/// does not fail at the end. Each result of the command has `main_file`, so a result without it is
+/// another command's, which only `force` replaces. Throws FileError.
+void prepare_result_folder(const std::filesystem::path& folder,
+                           std::string_view main_file,
+                           bool force);
+
+struct SavedFolder {
+  std::filesystem::path path{};  ///< empty if nothing was saved
+  std::string message{};         ///< a line for the standard error, after the answer; may be empty
+};
+
+/// Writes the files of a command. A partial result never replaces a complete one: it goes to
+/// FOLDER.partial then, and the message says so. Throws FileError.
+[[nodiscard]] SavedFolder save_result_folder(const std::filesystem::path& folder,
+                                             const std::vector<reports::OutputFile>& files,
+                                             const reports::FolderOptions& options);
+
+/// Prints the message, after all that the standard output has got so far.
+void tell_of_saving(const SavedFolder& saved);
 
 struct WriteOptions {
   bool force = false;          ///< write even if the folder contains other files
@@ -36,17 +58,10 @@ struct WriteOptions {
   const std::vector<Trace>* traces = nullptr;
 };
 
-/// Writes all reports of a result and the performance figures of this machine. Throws FileError. If
-/// the reports exceed the size limit, the largest are omitted, result.json last, and the result is
-/// marked as incomplete with the reason.
-void write_results(RunResult& result,
-                   const RunPerformance& performance,
-                   const std::filesystem::path& folder,
-                   const WriteOptions& options);
-
-/// Like the function above, but returns the error as a line for standard error instead of throwing
-/// FileError.
-[[nodiscard]] std::string try_to_write_results(RunResult& result,
+/// Saves all reports of a result and the performance figures of this machine. If that fails, the
+/// message is the error. If the reports exceed the size limit, the largest are omitted, result.json
+/// last, and the result is marked as incomplete with the reason.
+[[nodiscard]] SavedFolder try_to_write_results(RunResult& result,
                                                const RunPerformance& performance,
                                                const std::filesystem::path& folder,
                                                const WriteOptions& options);

@@ -28,6 +28,7 @@
 #include "reports/files/result_folder.h"
 #include "reports/html/comparison_page.h"
 #include "reports/notice_text.h"
+#include "reports/planning/gate_report.h"
 #include "reports/terminal/comparison_summary.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
@@ -86,6 +87,8 @@ void explain_incomparable(const std::vector<std::string>& names,
              wrap(text, summary_options(arguments.colour).width));
 }
 
+constexpr const char* kComparisonFile = "comparison.json";
+
 /// The operations that only the first side has.
 std::vector<std::string> gone_operations(const Sides& sides) {
   using Operation = reports::html::ComparedRun::Operation;
@@ -100,6 +103,7 @@ std::vector<std::string> gone_operations(const Sides& sides) {
 int save(const std::filesystem::path& folder,
          const std::vector<reports::OutputFile>& files,
          const CompareArguments& arguments,
+         bool is_partial,
          reports::Findings& answer) {
   std::int64_t bytes = 0;
   for (const reports::OutputFile& file : files) {
@@ -111,8 +115,11 @@ int save(const std::filesystem::path& folder,
     return kStopped;
   }
   try {
-    prepare_result_folder(folder, arguments.folder.force);
-    reports::write_result_folder(folder, files, {.force = arguments.folder.force});
+    prepare_result_folder(folder, kComparisonFile, arguments.folder.force);
+    const SavedFolder saved = save_result_folder(
+        folder, files, {.force = arguments.folder.force, .is_partial = is_partial});
+    tell_of_saving(saved);
+    answer.label("Results", (saved.path / "report.html").string());
   } catch (const reports::FileError& error) {
     if (!arguments.folder.folder.empty()) {
       throw;
@@ -123,7 +130,6 @@ int save(const std::filesystem::path& folder,
                printable(error.what()));
     return kMet;
   }
-  answer.label("Results", (folder / "report.html").string());
   return kMet;
 }
 
@@ -140,7 +146,7 @@ int compare(const CompareArguments& arguments) {
   }
   const std::filesystem::path folder = folder_of(arguments);
   if (!arguments.folder.folder.empty()) {
-    prepare_result_folder(folder, arguments.folder.force);
+    prepare_result_folder(folder, kComparisonFile, arguments.folder.force);
   }
   Sides sides = sides_of(arguments, 0);
   if (Interrupt::signal() != 0) {
@@ -188,9 +194,10 @@ int compare(const CompareArguments& arguments) {
   explain_incomparable(sides.incomparable, arguments);
   const int saved =
       save(folder,
-           {{"comparison.json", json},
+           {{kComparisonFile, json},
             {"report.html", reports::html::comparison_page(text, changes, before.run, after.run)}},
            arguments,
+           Interrupt::signal() != 0 || sides.status() == kStopped,
            answer);
   std::fputs(arguments.json ? json.c_str() : "", stdout);
   std::fputs(answer.text(summary_options(arguments.colour, arguments.how.verbose)).c_str(),
@@ -260,8 +267,9 @@ void add_base_options(Command& command, CompareArguments& arguments) {
               &arguments.accept,
               "With --base: accept the rows that have not passed",
               {.type = "REASON", .check = [](const std::string& text) {
-                 return std::string(trimmed(text).empty() || printable(text) != text
-                                        ? "expected a reason on one line"
+                 const std::string reason = reports::as_accepted_text(text);
+                 return std::string(reason.empty() || printable(reason) != reason
+                                        ? "expected a reason in words"
                                         : "");
                }});
   add_prices_option(command, arguments.prices);

@@ -80,7 +80,7 @@ Checked check_scenario(const CheckArguments& arguments,
                        const Checked* earlier) {
   const std::optional<std::filesystem::path> folder = folder_for(arguments, scenario.file, row);
   if (folder) {
-    prepare_result_folder(*folder, arguments.folder.force);
+    prepare_result_folder(*folder, kResultFile, arguments.folder.force);
   }
   FinishedRun run = simulate(loaded, file_name_of(scenario), how);
   if (row.capacity && run.result.complete) {
@@ -90,21 +90,22 @@ Checked check_scenario(const CheckArguments& arguments,
       (!run.result.complete || run.result.replications < earlier->scenario.result.replications)) {
     return *earlier;
   }
-  std::string trouble;
+  bool has_failed = false;
   if (folder) {
     // Unlike those of `run`, these files list the line about stability among the objectives.
     auto objectives = std::exchange(run.result.expectations, verdict_lines(run.result));
-    trouble = try_to_write_results(
+    const SavedFolder saved = try_to_write_results(
         run.result,
         run.performance,
         *folder,
         {.force = arguments.folder.force, .bytes_max = loaded.plan.keys.run.budget.output});
     run.result.expectations = std::move(objectives);
-    std::fputs(trouble.c_str(), stderr);
+    tell_of_saving(saved);
+    has_failed = saved.path.empty();
   }
   const int status = check_status_of(run.result);
   Checked checked{reports::checked_scenario(scenario.file, run.result),
-                  trouble.empty() ? status : worse_of(status, kBadInput)};
+                  has_failed ? worse_of(status, kBadInput) : status};
   checked.scenario.row = row.name;
   const bool has_one_load =
       run.result.has_constant_load && planning::highest_load_factor(loaded.plan) <= 1;

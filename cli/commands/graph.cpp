@@ -262,7 +262,7 @@ int graph(const GraphArguments& arguments) {
   const std::filesystem::path folder =
       result_folder_of(arguments.folder, stem + "-graph", arguments.scenario.settings);
   if (arguments.format.empty()) {
-    prepare_result_folder(folder, arguments.folder.force);
+    prepare_result_folder(folder, "graph.svg", arguments.folder.force);
   }
   const Topology topology = topology_of(Traffic(plan));
   planning::Trials variants = trials_of(arguments.scenario, {.quiet = true});
@@ -290,7 +290,9 @@ int graph(const GraphArguments& arguments) {
     }
     return status;
   }
-  reports::write_result_folder(folder, files, {.force = arguments.folder.force});
+  const SavedFolder saved = save_result_folder(
+      folder, files, {.force = arguments.folder.force, .is_partial = status == kStopped});
+  tell_of_saving(saved);
   if (arguments.json) {
     fmt::print(
         "{}\n",
@@ -305,9 +307,10 @@ int graph(const GraphArguments& arguments) {
                                                " of the scenario's; plan --survive tries all of it",
                                            kColumn)
                                 : "") +
-      name_row("Picture",
-               printable((folder / "graph.svg").string()) + ", also graph.mermaid and graph.dot",
-               kColumn);
+      name_row(
+          "Picture",
+          printable((saved.path / "graph.svg").string()) + ", also graph.mermaid and graph.dot",
+          kColumn);
   std::fputs((options.ascii ? reports::drawn_in_ascii(text) : text).c_str(), stdout);
   return status;
 }

@@ -168,6 +168,7 @@ int judge_class(const JudgeArguments& arguments,
   check_outputs({arguments.csv}, joined(files, {arguments.question}));
   const bool is_shown = !arguments.how.quiet && can_show_progress();
   std::vector<reports::JudgedAnswer> answers;
+  bool is_partial = false;
   int status = kMet;
   for (const std::string& file : files) {
     if (is_shown) {
@@ -176,6 +177,7 @@ int judge_class(const JudgeArguments& arguments,
     options.answer.file = file;
     JudgedFile judged = judge_in_class(arguments, options);
     status = worse_of(status, judged.status);
+    is_partial = is_partial || judged.status == kStopped || Interrupt::signal() != 0;
     answers.push_back(std::move(judged.answer));
   }
   if (is_shown) {
@@ -187,7 +189,7 @@ int judge_class(const JudgeArguments& arguments,
   std::fputs(text.c_str(), text_stream({arguments.csv}));
   std::fflush(stdout);
   if (!arguments.csv.empty()) {
-    write_output(arguments.csv, reports::class_csv(answers));
+    write_result_file(arguments.csv, reports::class_csv(answers), is_partial);
   }
   return Interrupt::signal() != 0 ? Interrupt::exit_status() : status;
 }

@@ -84,15 +84,16 @@ int merge(const MergeArguments& arguments) {
   const std::string missing = missing_points(all, grid.size());
   const std::filesystem::path folder =
       result_folder_of(arguments.folder, "sweep-merged", std::vector<std::string>());
-  prepare_result_folder(folder, arguments.folder.force);
-  write_sweep(folder, all, grid, arguments.folder.force);
+  prepare_result_folder(folder, kSweepFile, arguments.folder.force);
+  const SavedFolder saved = write_sweep(folder, all, grid, arguments.folder, !missing.empty());
   const reports::SummaryOptions options = summary_options(arguments.colour);
   const reports::Table table = reports::sweep_table(all.parsed(), grid.paths());
   std::fputs(table.render({.width = options.width, .colour = options.colour}).c_str(), stdout);
   fmt::print("\n{} of {} points. Results  {}\n",
              all.rows.size(),
              grid.size(),
-             (folder / "sweep.html").string());
+             (saved.path / "sweep.html").string());
+  tell_of_saving(saved);
   if (!missing.empty()) {
     fmt::print(stderr, "napkin: points without results: {}; add their parts\n", missing);
     return kStopped;

@@ -114,7 +114,11 @@ int print_answer(const PlanArguments& arguments,
   if (is_stopped && arguments.output.json) {
     std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
   }
-  print_plan(arguments.output, answer, document, {name, question, status != kMet});
+  print_plan(
+      arguments.output,
+      answer,
+      document,
+      {name, question, status != kMet, !report.stop_reason.empty() || Interrupt::signal() != 0});
   return status;
 }
 
@@ -265,7 +269,7 @@ int plan_whole(const PlanArguments& arguments) {
       plan.name);
 }
 
-/// The files get the reason too, so that no earlier answer stays in them.
+/// The files get the reason too, so that no refuted answer stays in them.
 int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = kInconclusive) {
   const char* const question = !arguments.max.empty()       ? "max"
                                : !arguments.min.empty()     ? "min"
@@ -279,7 +283,7 @@ int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = k
   print_plan(arguments.output,
              none.findings,
              reports::versioned(std::move(none.fields), question, {}),
-             {file_name_of(arguments.scenario), "no result", true});
+             {file_name_of(arguments.scenario), "no result", true, status == kStopped});
   return status;
 }
 

@@ -25,10 +25,12 @@ void print_plan(const PlanOutput& output,
                                : answer.text(summary_options(output.colour, output.verbose));
   std::fputs(text.c_str(), text_stream({output.page, output.markdown}));
   if (!output.page.empty()) {
-    write_output(output.page, answer.page(title.name, title.question, title.is_bad));
+    write_result_file(
+        output.page, answer.page(title.name, title.question, title.is_bad), title.is_partial);
   }
   if (!output.markdown.empty()) {
-    write_output(output.markdown, answer.markdown(title.name, title.question));
+    write_result_file(
+        output.markdown, answer.markdown(title.name, title.question), title.is_partial);
   }
 }
 

@@ -22,6 +22,7 @@ struct PlanTitle {
   std::string name;
   std::string question;
   bool is_bad = false;
+  bool is_partial = false;  ///< a signal or a budget has stopped the search
 };
 
 /// Prints the answer or its JSON, and writes the wanted files.

@@ -137,7 +137,7 @@ int run_scenario(const RunArguments& arguments) {
   }
   const std::filesystem::path folder =
       result_folder_of(arguments.folder, arguments.scenario.file, arguments.scenario.settings);
-  prepare_result_folder(folder, arguments.folder.force);
+  prepare_result_folder(folder, kResultFile, arguments.folder.force);
   SimulateArguments how = arguments.how;
   how.study = kStudyOfRun;
   how.is_whole_work = true;
@@ -146,24 +146,24 @@ int run_scenario(const RunArguments& arguments) {
   how.advises_jumps = !how.record && !how.all_traces;
   FinishedRun run = simulate(scenario, file_name_of(arguments.scenario), how);
   const std::vector<Trace> traces = how.all_traces ? take_traces(run.result) : std::vector<Trace>();
+  const bool is_partial = !run.result.complete;  // the budget for files does not limit the history
   // If the files cannot be written, still print the results.
-  const std::string trouble =
-      try_to_write_results(run.result,
-                           run.performance,
-                           folder,
-                           {.force = arguments.folder.force,
-                            .bytes_max = scenario.plan.keys.run.budget.output,
-                            .traces = how.all_traces ? &traces : nullptr});
+  const SavedFolder saved = try_to_write_results(run.result,
+                                                 run.performance,
+                                                 folder,
+                                                 {.force = arguments.folder.force,
+                                                  .bytes_max = scenario.plan.keys.run.budget.output,
+                                                  .traces = how.all_traces ? &traces : nullptr});
   calculate_aside("the summary", run.result, [&] {
-    print_run(run, arguments, trouble.empty() ? page_in(folder) : "no files");
+    print_run(run, arguments, saved.path.empty() ? "no files" : page_in(saved.path));
   });
   if (has_bill) {
     print_bill(planning::monthly_bill(scenario, prices, {.run = &run.result}), arguments);
   }
   const int status = exit_status_of(run.result);
-  std::fputs(trouble.c_str(), stderr);
-  write_output(arguments.history, run.history);
-  return trouble.empty() ? status : worse_of(status, kBadInput);
+  tell_of_saving(saved);
+  write_result_file(arguments.history, run.history, is_partial);
+  return saved.path.empty() ? worse_of(status, kBadInput) : status;
 }
 
 Command run_command() {

@@ -13,6 +13,7 @@
 #include <fmt/ranges.h>
 
 #include "cli/command.h"
+#include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/process/progress.h"
@@ -184,19 +185,21 @@ std::string shrink_failure(const Search& search,
   const fs::path path =
       fs::path(arguments.folder) / fmt::format("{}-{}.yaml", reports::slug(stem), failure.seed);
   fs::create_directories(path.parent_path());
-  reports::write_output_file(path,
-                             scenario_file(smallest.scenario,
-                                           fmt::format("# Seed {} of {}: {}\n",
-                                                       failure.seed,
-                                                       printable(file_name_of(arguments.scenario)),
-                                                       printable(broken))));
+  const std::string written =
+      write_result_file(path.string(),
+                        scenario_file(smallest.scenario,
+                                      fmt::format("# Seed {} of {}: {}\n",
+                                                  failure.seed,
+                                                  printable(file_name_of(arguments.scenario)),
+                                                  printable(broken))),
+                        !go_on());
   fmt::print(arguments.json ? stderr : stdout,
              "\n  Seed {} with {} instead of {} events\n    napkin check {}\n",
              failure.seed,
              smallest.events,
              smallest.events_before,
-             printable(shell_word(path.string())));
-  return path.string();
+             printable(shell_word(written)));
+  return written;
 }
 
 /// The command for one seed, without its number.

@@ -251,9 +251,10 @@ int sweep(SweepArguments arguments) {
                            .settings = scenario.settings,
                            .replications = replications,
                            .grid = grid};
-  const std::filesystem::path folder = result_folder_of(
+  const std::filesystem::path named = result_folder_of(
       arguments.folder, "sweep-" + file_name_of(arguments.scenario), arguments.scenario.settings);
-  prepare_result_folder(folder, arguments.folder.force);
+  const std::filesystem::path folder = (named / "").parent_path();  // the journal lies beside it
+  prepare_result_folder(folder, kSweepFile, arguments.folder.force);
   const std::filesystem::path file = folder.string() + ".journal";
   const std::optional<SweepLines> adopted =
       arguments.resume ? adopt_other_version(folder, header, run, threads_of(arguments.how))
@@ -266,15 +267,22 @@ int sweep(SweepArguments arguments) {
   run_points(arguments, missing_points(grid, shard, journal.lines()), run, journal);
   if (Interrupt::signal() != 0) {
     fmt::print(stderr, "napkin: interrupted; add --resume to continue this sweep.\n");
+    if (reports::content_of_result_folder(folder).is_complete) {
+      fmt::print(stderr,
+                 "napkin: {} keeps its complete result; the finished points are in {}.\n",
+                 printable(folder.string()),
+                 printable(file.string()));
+    }
     return Interrupt::exit_status();
   }
-  write_sweep(folder, journal.lines(), grid, arguments.folder.force);
   const SweepLines lines = journal.lines();
   const std::size_t missing = missing_points(grid, shard, lines).size();
+  const SavedFolder saved = write_sweep(folder, lines, grid, arguments.folder, missing > 0);
   if (missing == 0) {
     journal.remove();
   }
-  print_points(arguments, grid, lines, missing == 0, replications, folder);
+  print_points(arguments, grid, lines, missing == 0, replications, saved.path);
+  tell_of_saving(saved);
   if (missing > 0) {
     fmt::print(stderr,
                "napkin: stopped by --max-wall; add --resume to run the other {} points.\n",

@@ -11,6 +11,7 @@
 #include "cli/price_arguments.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
+#include "cli/process/interrupt.h"
 #include "cli/process/notices.h"
 #include "reports/files/result_folder.h"
 #include "reports/teaching/hint_text.h"
@@ -42,30 +43,37 @@ void check_round(const questions::Question& question, const std::string& round) 
 }
 
 /// Writes the results of the rounds that have something to show, and removes those of an earlier
-/// attempt. Returns an exit status.
+/// attempt, unless this one was stopped. Returns an exit status.
 int write_replays(const JudgeOptions& options,
                   const planning::DesignVerdict& verdict,
                   reports::JudgedAnswer& answer) {
+  const bool is_stopped =
+      Interrupt::signal() != 0 ||
+      find_in(verdict.rounds, planning::RoundFlaw::kStopped, &planning::JudgedRound::flaw) !=
+          nullptr;
   for (const planning::JudgedRound& round : verdict.rounds) {
     const std::filesystem::path folder = options.folder / round.name;
     if (!round.result || (round.verdict == Verdict::kMet && options.round.empty())) {
-      if (reports::inspect_result_folder(folder) == reports::FolderState::kWhole) {
+      const std::vector<std::string> files = reports::content_of_result_folder(folder).files;
+      if (!is_stopped && find_in(files, kResultFile) != nullptr &&
+          reports::inspect_result_folder(folder) == reports::FolderState::kWhole) {
         std::error_code ignored;
         std::filesystem::remove_all(folder, ignored);
       }
       continue;
     }
     RunResult result = reports::result_of_round(verdict, round);
-    const std::string trouble = try_to_write_results(
+    const SavedFolder saved = try_to_write_results(
         result, {}, folder, {.force = options.force, .bytes_max = verdict.budget.output});
-    if (!trouble.empty()) {
-      std::fputs(trouble.c_str(), stderr);
+    tell_of_saving(saved);
+    if (saved.path.empty()) {
       return kBadInput;
     }
     if (round.result->complete && !result.complete) {
       return trouble_status_of(result);  // the files exceed their budget
     }
-    answer.replays[round.name] = (folder / "report.html").string() + reports::replay_place(round);
+    answer.replays[round.name] =
+        (saved.path / "report.html").string() + reports::replay_place(round);
   }
   return kMet;
 }

@@ -139,17 +139,21 @@ reports::Findings findings_of(const SweepLines& lines, const Grid& grid) {
   return answer;
 }
 
-void write_sweep(const std::filesystem::path& folder,
-                 const SweepLines& lines,
-                 const Grid& grid,
-                 bool force) {
+SavedFolder write_sweep(const std::filesystem::path& folder,
+                        const SweepLines& lines,
+                        const Grid& grid,
+                        const ResultFolderArguments& arguments,
+                        bool lacks_points) {
+  const bool has_stopped_point = std::ranges::any_of(lines.parsed(), [](const SweepRow& row) {
+    return !row.trouble.empty() && !row.is_defect && !row.has_script_error;
+  });
   const reports::Findings answer = findings_of(lines, grid);
   const std::string page = answer.page(
       lines.scenario(), fmt::format("sweep of {}", fmt::join(grid.paths(), ", ")), false);
-  reports::write_result_folder(
+  return save_result_folder(
       folder,
       {{kSweepFile, lines.text()}, {"sweep.csv", csv_of(lines, grid)}, {"sweep.html", page}},
-      {.force = force});
+      {.force = arguments.force, .is_partial = lacks_points || has_stopped_point});
 }
 
 }  // namespace napkin::cli

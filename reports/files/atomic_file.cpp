@@ -201,6 +201,12 @@ void write_output_file(const std::filesystem::path& path, std::string_view bytes
   descriptor.close();
 }
 
+bool would_replace_content(const std::filesystem::path& path) {
+  struct stat file{};
+  return path != "-" && ::stat(path.c_str(), &file) == 0 && file.st_size > 0 &&
+         stream_on(file) == nullptr && is_replaced(file, link_target(path));
+}
+
 void check_output_file(const std::filesystem::path& path) {
   if (path == "-") {
     return;

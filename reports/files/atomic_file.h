@@ -32,6 +32,9 @@ void write_file_atomically(const std::filesystem::path& path, std::string_view b
 /// programs share, is appended to. Throws FileError.
 void write_output_file(const std::filesystem::path& path, std::string_view bytes);
 
+/// True if `write_output_file` would replace a file that is not empty.
+[[nodiscard]] bool would_replace_content(const std::filesystem::path& path);
+
 /// Throws FileError if `write_output_file` could not write to `path`. Opens and changes nothing.
 void check_output_file(const std::filesystem::path& path);
 

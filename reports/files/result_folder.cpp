@@ -35,6 +35,7 @@ struct Entry {
 
 struct Manifest {
   bool complete = false;
+  bool is_partial = false;
   std::vector<Entry> entries;
 
   [[nodiscard]] bool lists(std::string_view name) const {
@@ -71,6 +72,7 @@ std::optional<Manifest> read_manifest(const fs::path& folder) {
   }
   Manifest manifest;
   manifest.complete = json.contains("complete") && json["complete"] == true;
+  manifest.is_partial = json.contains("partial") && json["partial"] == true;
   for (const nlohmann::json& file : json["files"]) {
     if (file.is_object() && is_safe_file_name(text_at(file, "name"))) {
       manifest.entries.push_back({text_at(file, "name"), text_at(file, "sha256")});
@@ -79,9 +81,12 @@ std::optional<Manifest> read_manifest(const fs::path& folder) {
   return manifest;
 }
 
-std::string manifest_text(bool complete, const Json::Array& files) {
-  const Json manifest = Json::Object{
+std::string manifest_text(bool complete, const Json::Array& files, bool is_partial = false) {
+  Json manifest = Json::Object{
       {"complete", complete}, {"files", files}, {"made_by", "napkin"}, {"manifest_version", 1}};
+  if (is_partial) {
+    manifest.set("partial", true);
+  }
   return manifest.pretty() + "\n";
 }
 
@@ -91,13 +96,16 @@ std::string manifest_of_names(const std::set<std::string>& names) {
                        }));
 }
 
-std::string manifest_of(const std::vector<OutputFile>& files) {
-  return manifest_text(true, collected(files, [](const OutputFile& file) -> Json {
-                         return Json::Object{
-                             {"bytes", static_cast<std::uint64_t>(file.bytes.size())},
-                             {"name", file.name},
-                             {"sha256", sha256_hex(file.bytes)}};
-                       }));
+std::string manifest_of(const std::vector<OutputFile>& files, bool is_partial) {
+  return manifest_text(true,
+                       collected(files,
+                                 [](const OutputFile& file) -> Json {
+                                   return Json::Object{
+                                       {"bytes", static_cast<std::uint64_t>(file.bytes.size())},
+                                       {"name", file.name},
+                                       {"sha256", sha256_hex(file.bytes)}};
+                                 }),
+                       is_partial);
 }
 
 // File names in the folder, without temporary files of napkin.
@@ -180,6 +188,11 @@ FolderState inspect_result_folder(const fs::path& folder) {
   return whole ? FolderState::kWhole : FolderState::kTorn;
 }
 
+FolderContent content_of_result_folder(const fs::path& folder) {
+  const Manifest manifest = read_manifest(folder).value_or(Manifest());
+  return {collected(manifest.entries, &Entry::name), manifest.complete && !manifest.is_partial};
+}
+
 bool holds_foreign_files(const fs::path& folder) {
   constexpr int kLooksMax = 20;
   for (int look = 1; look < kLooksMax; ++look) {
@@ -198,7 +211,7 @@ namespace {
 
 /// Replaces the files one by one and keeps files of other programs. If the run is killed meanwhile,
 /// the manifest marks the folder as incomplete.
-void write_into(const fs::path& folder, const std::vector<OutputFile>& files) {
+void write_into(const fs::path& folder, const std::vector<OutputFile>& files, bool is_partial) {
   make_folder(folder);
   const Manifest before = read_manifest(folder).value_or(Manifest());
   std::set<std::string> names;
@@ -216,7 +229,7 @@ void write_into(const fs::path& folder, const std::vector<OutputFile>& files) {
     write_file_atomically(folder / file.name, file.bytes);
   }
   flush_folder(folder);
-  write_file_atomically(folder / kManifestName, manifest_of(files));
+  write_file_atomically(folder / kManifestName, manifest_of(files, is_partial));
   flush_folder(folder);
 }
 
@@ -236,7 +249,7 @@ bool trade_places(const fs::path& one, const fs::path& other) {
 
 /// Writes a new folder next to the old one and exchanges them. If the program is killed, one
 /// complete folder remains. Returns false and changes nothing if the system does not support it.
-bool replace_folder(const fs::path& folder, const std::vector<OutputFile>& files) {
+bool replace_folder(const fs::path& folder, const std::vector<OutputFile>& files, bool is_partial) {
   std::error_code error;
   fs::path place = fs::weakly_canonical(fs::absolute(folder), error);  // keeps symbolic links
   place = place.has_filename() ? place : place.parent_path();
@@ -257,7 +270,7 @@ bool replace_folder(const fs::path& folder, const std::vector<OutputFile>& files
   for (const OutputFile& file : files) {
     write_new_file(whole / file.name, folder / file.name, file.bytes);
   }
-  write_new_file(whole / kManifestName, folder / kManifestName, manifest_of(files));
+  write_new_file(whole / kManifestName, folder / kManifestName, manifest_of(files, is_partial));
   flush_folder(whole);
   if (!trade_places(whole, place)) {
     return false;
@@ -283,8 +296,8 @@ void write_result_folder(const fs::path& folder,
   if (is_foreign && !options.force) {
     throw FileError(folder, kForeignFiles);
   }
-  if (is_foreign || !replace_folder(folder, files)) {
-    write_into(folder, files);
+  if (is_foreign || !replace_folder(folder, files, options.is_partial)) {
+    write_into(folder, files, options.is_partial);
   }
 }
 

@@ -34,8 +34,17 @@ enum class FolderState {
 /// replaces the folder meanwhile.
 [[nodiscard]] bool holds_foreign_files(const std::filesystem::path& folder);
 
+/// What the manifest of a folder says.
+struct FolderContent {
+  std::vector<std::string> files{};  // empty without a manifest
+  bool is_complete = false;          // all were written, and their command was not stopped
+};
+
+[[nodiscard]] FolderContent content_of_result_folder(const std::filesystem::path& folder);
+
 struct FolderOptions {
-  bool force = false;  // write even if the folder contains other files; they are kept
+  bool force = false;       // write even if the folder contains other files; they are kept
+  bool is_partial = false;  // a signal or a budget has stopped the command
 };
 
 /// Writes `files` to `folder` and removes other files of an earlier run. If several programs write
