@@ -208,8 +208,9 @@ class SettingWriter {
   }
 
   Node write_key(const Node& node, std::span<const SettingStep> steps, const Node& value) {
-    // `warm` is either this word or a map.
-    if (node && !node.is_map() && !node.is_null() && node.text() != "settled") {
+    // `warm` is either one of these words or a map.
+    if (node && !node.is_map() && !node.is_null() && node.text() != "settled" &&
+        node.text() != "empty") {
       return refuse(node, fmt::format("{} is not in a map", quote(steps.front().key)));
     }
     std::vector<NodeEntry> entries = node.entries();
