@@ -73,7 +73,8 @@ void warn_of_size(const ScenarioPlan& plan) {
 
 void print_warnings(const ScenarioPlan& plan) {
   for (const Diagnostic& warning : plan.warnings) {
-    if (warning.code == NoticeCode::kAdvice || warning.code == NoticeCode::kSlice) {
+    if (warning.code == NoticeCode::kAdvice || warning.code == NoticeCode::kSlice ||
+        warning.code == NoticeCode::kLaterPeak || warning.code == NoticeCode::kNoSpace) {
       continue;  // the answer has it
     }
     print_warning(warning.mark,

@@ -208,6 +208,9 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
                        100 * *quantile,
                        limit);
   }
+  if (objective.text == kSpaceLine) {
+    return objective.reason + ".";
+  }
   if (!objective.value || objective.failed) {
     return fmt::format("{}: {}.", objective.text, objective.reason);
   }
@@ -269,7 +272,8 @@ const OperationResult* operation_in_question(const RunResult& result) {
 
 std::string next_command(const RunResult& result) {
   const std::vector<ExpectationResult> objectives = urgent_lines(result);
-  if (objectives.empty() || !result.complete || objectives.front().invalid) {
+  if (objectives.empty() || !result.complete || objectives.front().invalid ||
+      objectives.front().text == kSpaceLine) {
     return "";
   }
   const Verdict verdict = objectives.front().verdict;
@@ -289,7 +293,9 @@ Answer verdict_in_words(const RunResult& result) {
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
   } else if (verdict == Verdict::kMissed) {
     answer = {"MISSED", Colour::kRed, value_and_limit_text(objectives.front()), {}, {}};
-    answer.headline += is_one_sample(result) ? " This is one run; other seeds may differ." : "";
+    answer.headline += is_one_sample(result) && objectives.front().text != kSpaceLine
+                           ? " This is one run; other seeds may differ."
+                           : "";
     // Other doubts make a result too hopeful, but a wrong guess can also cause a miss.
     const std::string guess = doubt_clause(result.notices.only(NoticeCode::kGuessedCall));
     answer.headline += guess.empty() ? "" : " However, " + guess + ".";

@@ -8,6 +8,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/measure/assessment.h"
 #include "sim/stats/slow_process.h"
 
 namespace napkin::reports {
@@ -30,7 +31,6 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kConstantKey, "{0} ask for only one key, unlike real users"},
     {NoticeCode::kWrongAnswers, "{0} found wrong answers"},
     {NoticeCode::kLeak, "{0} leaks memory"},
-    {NoticeCode::kNoSpace, "{0} lacks room for its data"},
     {NoticeCode::kEvidence, "the measurements do not confirm it"},
     {NoticeCode::kRangeEnd, "that may depend on {0}"},
     {NoticeCode::kLaterPeak, "the run has only a part of the load of {0}"},
@@ -44,6 +44,8 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kBestCaseLog, "{0} is a best case, and the same fault can lose writes"},
     {NoticeCode::kGivenUp, "{0} gave up messages"},
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
+    {NoticeCode::kConstantTimes, "{0} rests on constant times"},
+    {NoticeCode::kIdleCopies, "the copies of {0} answer no reads"},
     {NoticeCode::kProvider, "it assumes that the provider of {0} survives the fault"}};
 
 std::size_t screen_lines(const std::string& sentence) {
@@ -105,7 +107,7 @@ std::string notice_sentence(const Notice& notice) {
 
 Notices untold_notices(const RunResult& result) {
   return result.notices.only([&result](const Notice& one) {
-    return one.code != NoticeCode::kRefusedEvent &&
+    return one.code != NoticeCode::kRefusedEvent && !is_lack_of_space(one) &&
            std::ranges::none_of(result.expectations, [&one](const ExpectationResult& objective) {
              return one.is_gap() ? objective.reason.starts_with(one.text)
                                  : objective.invalid == one.code;

@@ -133,8 +133,9 @@ const LeverMove* weakening(const Lever& old, const Lever* now) {
 
 std::optional<Finding> refused_overload(const RunResult& result) {
   for (const Finding& finding : assess(result)) {
-    // These two have the row of an objective.
-    if (finding.kind != FindingKind::kLaterMiss && finding.kind != FindingKind::kWrongAnswers &&
+    // These have the row of an objective.
+    if (finding.kind != FindingKind::kNoSpace && finding.kind != FindingKind::kLaterMiss &&
+        finding.kind != FindingKind::kWrongAnswers &&
         verdict_of(finding.kind, Standard::kChange) != Verdict::kMet) {
       return finding;
     }

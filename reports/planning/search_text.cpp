@@ -67,6 +67,9 @@ std::string trouble_text(const planning::Shortfall& shortfall) {
   }
   if (const std::optional<ExpectationResult>& unmet = shortfall.unmet;
       unmet && (unmet->verdict == Verdict::kMissed || !(shortfall.overload || shortfall.full))) {
+    if (unmet->text == kSpaceLine) {
+      return "space is lacking: " + unmet->reason;
+    }
     if (unmet->invalid == NoticeCode::kLaterOverload) {
       return unmet->text + ", because " + unmet->reason;  // its value is from before the overload
     }

@@ -244,6 +244,17 @@ std::vector<std::string> cliffs_of(const planning::WhyReport& report) {
   return lines;
 }
 
+/// How the explained run differs from the one that was asked for; empty if it does not.
+std::string other_run_text(const planning::WhyReport& report) {
+  if (report.longer.empty()) {
+    return "";
+  }
+  const Notice* const later = report.asked().notices.find(NoticeCode::kLaterOverload);
+  const bool is_peak =
+      later != nullptr && find_in(later->values, "peak", &NoticeValue::name) != nullptr;
+  return is_peak ? "At the peak, " : "In a longer run, ";
+}
+
 /// "46% of view requests fail, against a limit of 0.1%. Also missed: p99(view) < 60ms."
 std::string group_text(const planning::WhyReport& report, const Group& group) {
   const ExplainedObjective& one = *group.front();
@@ -258,11 +269,10 @@ std::string group_text(const planning::WhyReport& report, const Group& group) {
   const std::vector<std::string> others =
       collected(Group(group.begin() + 1, group.end()),
                 [](const ExplainedObjective* other) { return other->objective.text; });
-  const std::string first =
-      is_missed
-          ? (report.longer.empty() ? "" : "In a longer run, ") + miss_clause(one.objective)
-          : fmt::format(
-                "{} is at risk, with {} so far", one.objective.text, measured_text(one.objective));
+  const std::string first = is_missed ? other_run_text(report) + miss_clause(one.objective)
+                                      : fmt::format("{} is at risk, with {} so far",
+                                                    one.objective.text,
+                                                    measured_text(one.objective));
   return first + "." +
          (others.empty()
               ? ""

@@ -43,7 +43,8 @@ std::string overload_of(const RunResult& result) {
   }
   const auto full = full_part(result);
   if (!full) {
-    return "";
+    const auto lack = std::ranges::find_if(result.notices.all, is_lack_of_space);
+    return lack == result.notices.all.end() ? "" : lack->text + ".";
   }
   const ComponentResult& part = *find_in(result.components, full->name, &ComponentResult::name);
   return fmt::format("{}.{} is {} busy; the limit is {}.",

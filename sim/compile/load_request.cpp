@@ -13,6 +13,7 @@
 #include "sim/compile/plan_scenario.h"
 #include "sim/compile/short_settings.h"
 #include "sim/compile/slice.h"
+#include "sim/model/space_needs.h"
 #include "sim/spec/evidence_keys.h"
 #include "sim/yaml/files.h"
 
@@ -140,6 +141,12 @@ void slice(const LoadRequest& request,
   if (diagnostics.empty()) {
     loaded.plan.warnings.push_back(
         {mark, 1, slice_text(whole, loaded.plan, parts), {}, NoticeCode::kSlice, request.slice});
+    for (const SpaceWarning& lack : space_warnings(whole, RunResult{})) {
+      if (lack.is_exceeded) {
+        loaded.plan.warnings.push_back(
+            {mark, 1, lack.text, {}, NoticeCode::kNoSpace, lack.component});
+      }
+    }
     for (const ForecastLoad& load : idler_in_slice(whole, loaded.plan)) {
       if (load.load > 1 && !load.bound.may_be_less) {
         loaded.plan.warnings.push_back(

@@ -37,6 +37,7 @@ constexpr VerdictRow kVerdictTable[] = {
     {FindingKind::kFullPart,          {kFine, kFine, kFine, kFine, kMiss, kMiss}},
     {FindingKind::kNearlyFullPart,    {kFine, kFine, kFine, kFine, kOpen, kMiss}},
     {FindingKind::kWrongAnswers,      {kMiss, kMiss, kMiss, kMiss, kMiss, kFine}},
+    {FindingKind::kNoSpace,           {kMiss, kMiss, kMiss, kMiss, kMiss, kMiss}},
     {FindingKind::kLaterMiss,         {kOpen, kOpen, kOpen, kMiss, kMiss, kOpen}},
     {FindingKind::kRealFailure,       {kFine, kFine, kFine, kMiss, kMiss, kFine}},
     {FindingKind::kKnownGap,          {kOpen, kOpen, kOpen, kFine, kOpen, kOpen}},
@@ -142,6 +143,10 @@ Finding finding_of(const FullPart& full) {
           full.name};
 }
 
+bool is_lack_of_space(const Notice& notice) {
+  return notice.code == NoticeCode::kNoSpace && !notice.is_harmless;
+}
+
 Assessment assess(const RunResult& result) {
   Assessment findings;
   const auto intended = intended_limits(result);
@@ -157,6 +162,9 @@ Assessment assess(const RunResult& result) {
     findings.push_back(finding_of(*full));
   }
   for (const Notice& notice : result.notices.all) {
+    if (is_lack_of_space(notice)) {
+      findings.push_back({FindingKind::kNoSpace, notice.subject});
+    }
     if (notice.code == NoticeCode::kLaterOverload) {
       findings.push_back({FindingKind::kLaterMiss, notice.subject});
     }
@@ -211,6 +219,14 @@ std::vector<ExpectationResult> verdict_lines(const RunResult& result) {
         verdict_of(FindingKind::kWrongAnswers, result.standard) == Verdict::kMissed) {
       lines.push_back(promise_line(notice, *wrong));
     }
+  }
+  if (const auto lack = std::ranges::find_if(result.notices.all, is_lack_of_space);
+      lack != result.notices.all.end() &&
+      find_in(lines, kSpaceLine, &ExpectationResult::text) == nullptr) {
+    lines.push_back({.text = std::string(kSpaceLine),
+                     .position = lack->position,
+                     .verdict = verdict_of(FindingKind::kNoSpace, result.standard),
+                     .reason = lack->text});
   }
   if (result.really_failed_at) {
     lines.push_back({.text = "the real system",

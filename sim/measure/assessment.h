@@ -22,6 +22,7 @@ enum class FindingKind : std::uint8_t {
   kFullPart,           ///< A resource is always busy, but has no growing backlog.
   kNearlyFullPart,     ///< Its queue needs longer than a run to build up.
   kWrongAnswers,       ///< A checker has found some that no objective or claim allows.
+  kNoSpace,            ///< The data or the connections need more memory or disk than there is.
   kLaterMiss,          ///< An objective holds only for the written time.
   kRealFailure,        ///< The real system has missed the objectives at this load.
   kKnownGap,           ///< What napkin leaves out could turn an objective.
@@ -39,6 +40,9 @@ using Assessment = std::vector<Finding>;
 
 /// The value of a checker's notice that counts, for one run, the answers of such a finding.
 inline constexpr std::string_view kUnexpectedAnswers = "unexpected";
+
+/// True for the notice of a finding kNoSpace.
+[[nodiscard]] bool is_lack_of_space(const Notice& notice);
 
 /// Reads only the recorded facts of the result, so it also works for a stretch of a run.
 [[nodiscard]] Assessment assess(const RunResult& result);
@@ -61,6 +65,9 @@ inline constexpr std::string_view kUnexpectedAnswers = "unexpected";
 
 /// The name of the line for an overload that no objective shows. Scripts find it by this name.
 inline constexpr std::string_view kStabilityLine = "the system is stable";
+
+/// The same for data or connections that lack space.
+inline constexpr std::string_view kSpaceLine = "enough space";
 
 /// The verdicts that reports list: those of the objectives, and a line for a finding that decides
 /// the verdict under the standard of the result, if no objective shows it.

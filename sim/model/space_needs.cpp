@@ -8,6 +8,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/component/cache_profile.h"
 #include "sim/component/machines.h"
 #include "sim/component/price_list.h"
 #include "sim/model/managed_price.h"
@@ -92,12 +93,17 @@ SpaceNeed space_need(const SystemModel& model,
   for (const auto& [name, keys] : planning.data) {
     if (names_part(name, *component.part) && !component.profile().instance_steps.empty()) {
       need.data = std::max(need.data, static_cast<double>(keys.size));
+      // A store that has its data on a disk keeps only the hot part in its buffers.
+      need.evicts = keys.is_in_memory && !need.is_in_memory && !keys.room && need.buffers > 0 &&
+                    component.profile().caches.empty();
       need.is_in_memory = need.is_in_memory || keys.is_in_memory;
       need.room = keys.room ? std::optional(static_cast<double>(*keys.room))
                   : keys.is_in_memory && need.buffers > 0 ? std::optional(need.buffers)
                                                           : std::nullopt;
     }
   }
+  const auto is_evicting = [](const auto& cache) { return cache->name.empty() && cache->evicts; };
+  need.evicts = need.evicts || std::ranges::any_of(component.profile().caches, is_evicting);
   need.data *= static_cast<double>(component.copies.value) /
                static_cast<double>(std::max<std::int64_t>(component.instances, 1));
   if (const double bytes = component.profile().connection_bytes; bytes > 0) {
@@ -116,33 +122,46 @@ double largest_listed_memory(const ScenarioPlan& plan, const ScenarioPlan::Part&
   return most;
 }
 
-std::optional<MemoryLack> memory_lack_of(const ScenarioPlan& plan,
-                                         const SystemModel& model,
-                                         const std::vector<SpaceNeed>& needs) {
-  std::vector<double> needed(plan.parts.size());  // by the first machine of each entry
+/// The components without machines whose need exceeds each machine of the price list.
+std::vector<MemoryLack> lacks_of_listed_machines(const ScenarioPlan& plan,
+                                                 const std::vector<SpaceNeed>& needs) {
+  std::vector<MemoryLack> lacks;
   for (std::size_t own = 0; own < plan.parts.size(); ++own) {
     const ScenarioPlan::Part& part = plan.parts[own];
     const double memory = needs[own].memory();
     if (part.machines.empty() && is_in_system(part) && memory > needs[own].buffers &&
         memory > largest_listed_memory(plan, part)) {
-      return MemoryLack{part.name, memory, largest_listed_memory(plan, part)};
+      lacks.push_back({part.name, memory, largest_listed_memory(plan, part)});
     }
+  }
+  return lacks;
+}
+
+/// These, and then the machines of the scenario that cannot hold their instances.
+std::vector<MemoryLack> memory_lacks_of(const ScenarioPlan& plan,
+                                        const SystemModel& model,
+                                        const std::vector<SpaceNeed>& needs) {
+  std::vector<double> needed(plan.parts.size());  // by the first machine of each entry
+  for (std::size_t own = 0; own < plan.parts.size(); ++own) {
+    const ScenarioPlan::Part& part = plan.parts[own];
     const auto running =
         static_cast<double>(part.plan.profile.starts_on_demand ? 0 : model.of(part).instances);
     for (const std::size_t index : part.machines) {
       const ScenarioPlan::Part& machines = plan.parts[index];
       const auto count = static_cast<double>(keys_of_machines(plan, machines).count);
-      needed[index] += std::ceil(running * share_in(part, machines.region) / count - 1e-9) * memory;
+      needed[index] +=
+          std::ceil(running * share_in(part, machines.region) / count - 1e-9) * needs[own].memory();
     }
   }
+  std::vector<MemoryLack> lacks = lacks_of_listed_machines(plan, needs);
   for (std::size_t index = 0; index < needed.size(); ++index) {
     const double available =
         needed[index] > 0 ? keys_of_machines(plan, plan.parts[index]).hardware().memory_bytes : 0;
     if (available > 0 && needed[index] > available) {
-      return MemoryLack{plan.parts[index].name, needed[index], available};
+      lacks.push_back({plan.parts[index].name, needed[index], available});
     }
   }
-  return std::nullopt;
+  return lacks;
 }
 
 std::string space_text(double bytes) {
@@ -169,7 +188,7 @@ std::optional<SpaceWarning> warning_of_need(const ScenarioPlan::Part& part, cons
                                   is_on_disk ? "disk space" : "memory",
                                   is_of_data ? "data" : "open connections",
                                   need.room ? ", and has " + space_text(*need.room) : ""),
-                      need.room.has_value()};
+                      need.room && !need.evicts};
 }
 
 }  // namespace
@@ -187,7 +206,8 @@ std::vector<SpaceNeed> space_needs(const ScenarioPlan& plan, const SystemModel& 
 
 std::optional<MemoryLack> find_memory_lack(const ScenarioPlan& plan) {
   const SystemModel model(plan);
-  return memory_lack_of(plan, model, space_needs(plan, model));
+  const std::vector<MemoryLack> lacks = memory_lacks_of(plan, model, space_needs(plan, model));
+  return lacks.empty() ? std::nullopt : std::optional(lacks.front());
 }
 
 std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan, const RunResult& result) {
@@ -202,10 +222,14 @@ std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan, const RunResu
     }
   }
   std::vector<SpaceWarning> warnings;
-  const std::optional<MemoryLack> lack = memory_lack_of(plan, model, needs);
+  std::vector<SpaceNeed> after_evictions = needs;
+  for (SpaceNeed& need : after_evictions) {
+    need.data = need.evicts ? 0 : need.data;
+  }
+  const std::vector<MemoryLack> lacks = memory_lacks_of(plan, model, after_evictions);
   for (std::size_t index = 0; index < needs.size(); ++index) {
     const ScenarioPlan::Part& part = plan.parts[index];
-    if (lack && lack->machine == part.name) {
+    if (const MemoryLack* const lack = find_in(lacks, part.name, &MemoryLack::machine)) {
       const bool is_machine = part.kind == Machines::kKind;
       warnings.push_back({part.name,
                           fmt::format("Each {} of {} needs {} of memory, and {} {}",
@@ -214,7 +238,7 @@ std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan, const RunResu
                                       space_text(lack->needed),
                                       is_machine ? "has" : "the largest machine with a price has",
                                       space_text(lack->available)),
-                          true});
+                          is_machine});  // a provider has larger machines than the price list
     } else if (const auto warning = warning_of_need(part, needs[index]);
                warning && is_in_system(part)) {
       warnings.push_back(*warning);

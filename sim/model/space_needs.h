@@ -18,6 +18,7 @@ struct SpaceNeed {
   bool is_in_memory = false;     ///< of the data
   std::optional<double> room{};  ///< for the data, if `planning.data` states it
   double buffers = 0;            ///< the caches, pools and limits that the scenario sizes
+  bool evicts = false;           ///< it is meant to keep only a part of the data in memory
 
   [[nodiscard]] double memory() const;
 };
@@ -39,7 +40,7 @@ struct MemoryLack {
 struct SpaceWarning {
   std::string component;
   std::string text;
-  bool is_exceeded = false;  ///< false: the need is only large
+  bool is_exceeded = false;  ///< false: the need is only large, or evictions make room
 };
 
 /// After a fault, the connections count as the survivors have them.

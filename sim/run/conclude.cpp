@@ -21,7 +21,9 @@
 #include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/compared_values.h"
+#include "sim/run/constant_times.h"
 #include "sim/run/equal_servers.h"
+#include "sim/run/idle_copies.h"
 #include "sim/run/intentions.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/lumps/lump_harm.h"
@@ -173,11 +175,23 @@ std::string shortage_of(const OperationResult& operation) {
                                      std::max(2.0, times + 0.5));
 }
 
+/// A slice has all the data on a part of the servers, so the loader has judged the whole system. A
+/// scenario whose objectives demand a failure may be about a lack of space.
 void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
+  const bool is_slice = result.notices.find(NoticeCode::kSlice) != nullptr;
   for (const SpaceWarning& warning : space_warnings(plan, result)) {
-    result.notices.add(warning.is_exceeded ? NoticeCode::kNoSpace : NoticeCode::kSpaceNeeded,
-                       warning.component,
-                       warning.text);
+    const ScenarioPlan::Part* const part = plan.find_part(warning.component);
+    if (!is_slice || !warning.is_exceeded) {
+      result.notices.add({warning.is_exceeded ? NoticeCode::kNoSpace : NoticeCode::kSpaceNeeded,
+                          warning.component,
+                          warning.text,
+                          part == nullptr ? SourcePosition{} : position_of(part->mark())});
+    }
+  }
+  for (Notice& notice : result.notices.all) {
+    if (notice.code == NoticeCode::kNoSpace) {
+      notice.is_harmless = std::ranges::any_of(plan.expectations, demands_bad_value);
+    }
   }
 }
 
@@ -318,6 +332,8 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   }
   note_cache_states(plan, result);
   warn_of_space(plan, result);
+  note_constant_times(plan, result);
+  weigh_idle_copies(plan, result);
   limit_headroom(plan, result);
   result.causes = find_causes(plan, result);
   find_episodes(replications.front(), result);

@@ -30,7 +30,8 @@ struct Study {
   /// The events for further replications, which run while an objective or a claim is undecided.
   int effort = 0;
   /// The events for running on past the written end, less those of the further replications. With
-  /// 0, only arithmetic judges the later time.
+  /// 0, only arithmetic judges the later time. Each standard but that of `run` also simulates a
+  /// peak of the load that the written run lacks, and the larger effort serves that.
   int later_effort = 0;
   /// Unless the scenario decides it, the written runs skip quiet time if the exact ones would
   /// exceed both the effort and `exact_events`.

@@ -354,21 +354,15 @@ void judge_gaps(const ScenarioPlan& plan,
   }
 }
 
-}  // namespace
+struct WrittenRuns {
+  RunResult result;
+  Replications::Options options;  // with the jumps that they were allowed
+};
 
-void note_spent_time(std::size_t runs, RunResult& result) {
-  result.notices.add(NoticeCode::kFewRuns,
-                     "",
-                     worded("The verdict rests on {runs} run{plural}, because the real time was "
-                            "spent; a larger --max-wall allows more",
-                            {{"runs", runs}, {"plural", runs == 1 ? "" : "s"}}));
-}
-
-RunResult run_study(const ScenarioPlan& plan,
-                    const Replications::Options& options,
-                    const Study& study,
-                    const Steering& steering) {
-  NAPKIN_ASSERT(study.effort >= 0 && study.later_effort >= 0);
+WrittenRuns run_as_written(const ScenarioPlan& plan,
+                           const Replications::Options& options,
+                           const Study& study,
+                           const Steering& steering) {
   Replications::Options runs = options;
   runs.jumps = jump_policy_of(plan, options, study);
   RunResult result = run_replications(plan, runs, study, steering);
@@ -387,8 +381,52 @@ RunResult run_study(const ScenarioPlan& plan,
     repeat(options);
   }
   result.standard = study.standard;
+  return {std::move(result), std::move(runs)};
+}
+
+/// `run` simulates only what is written. A search places the peaks of curves itself, and leaves the
+/// others to the runs that confirm its answer.
+bool runs_later_peaks(const ScenarioPlan& plan, const Study& study) {
+  return study.standard != Standard::kRun &&
+         (study.standard != Standard::kPlan || study.later_effort > 0 ||
+          std::ranges::count(plan.warnings, NoticeCode::kLaterPeak, &Diagnostic::code) > 0);
+}
+
+/// The peak passes, so the run does not go on at its load.
+RunResult run_at_peak(const ScenarioPlan& peak,
+                      Replications::Options options,
+                      Study study,
+                      const Steering& steering) {
+  options.jumps = {};
+  study.standard = Standard::kCheck;
+  study.may_jump = true;
+  study.exact_events = kVariantEffort;
+  const Steering own{.keeps_verdict_at_wall = steering.keeps_verdict_at_wall,
+                     .is_search = steering.is_search};
+  RunResult result = run_as_written(peak, options, study, own).result;
+  judge_gaps(peak, study, own, result);
+  return result;
+}
+
+}  // namespace
+
+void note_spent_time(std::size_t runs, RunResult& result) {
+  result.notices.add(NoticeCode::kFewRuns,
+                     "",
+                     worded("The verdict rests on {runs} run{plural}, because the real time was "
+                            "spent; a larger --max-wall allows more",
+                            {{"runs", runs}, {"plural", runs == 1 ? "" : "s"}}));
+}
+
+RunResult run_study(const ScenarioPlan& plan,
+                    const Replications::Options& options,
+                    const Study& study,
+                    const Steering& steering) {
+  NAPKIN_ASSERT(study.effort >= 0 && study.later_effort >= 0);
+  WrittenRuns written = run_as_written(plan, options, study, steering);
+  RunResult result = std::move(written.result);
   AfterwardsOptions afterwards{
-      .runs = runs,
+      .runs = written.options,
       .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr,
       .trusts_harmless_phases = steering.trusts_harmless_phases,
       .known_course = steering.later_course};
@@ -408,6 +446,14 @@ RunResult run_study(const ScenarioPlan& plan,
       until_decided.fault_runs = FaultRuns::kAsNeeded;
       return run_replications(later, unrecorded, until_decided, steering);
     };
+  }
+  if (afterwards.includes_timeline && runs_later_peaks(plan, study)) {
+    afterwards.peaks = {
+        .run =
+            [&, unrecorded = afterwards.runs](const ScenarioPlan& peak, int effort) {
+              return run_at_peak(peak, unrecorded, study.with_effort(effort), steering);
+            },
+        .effort = std::max(study.effort, study.later_effort)};
   }
   // Only jumps reach a distant phase. They change no written figure, so each study allows them.
   afterwards.runs.jumps.may_jump = plan.keys.run.skip_quiet.value_or(true);

@@ -58,7 +58,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kUnknown},
     {NoticeCode::kWrongAnswers, "wrong_answers", NoticeWeight::kMixed},
     {NoticeCode::kLeak, "leak", NoticeWeight::kLaterGap},
-    {NoticeCode::kNoSpace, "no_space", NoticeWeight::kMixed},
+    {NoticeCode::kNoSpace, "no_space", NoticeWeight::kFinding},  // it has a line among the verdicts
     {NoticeCode::kEvidence, "evidence", NoticeWeight::kUnknown},
     {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kUnknown},
     {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kLaterGap},
@@ -72,6 +72,8 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kGap},
     {NoticeCode::kGivenUp, "given_up", NoticeWeight::kMixed},
     {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kUnknown},
+    {NoticeCode::kConstantTimes, "constant_times", NoticeWeight::kUnknown},
+    {NoticeCode::kIdleCopies, "idle_copies", NoticeWeight::kUnknown},
     {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kGap},
     {NoticeCode::kSlice, "slice", NoticeWeight::kFinding},
     {NoticeCode::kRuleOfRound, "rule_of_round", NoticeWeight::kFinding},

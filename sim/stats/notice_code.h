@@ -42,6 +42,8 @@ enum class NoticeCode : std::uint8_t {
   kBestCaseLog,
   kGivenUp,
   kEmptyReads,
+  kConstantTimes,
+  kIdleCopies,
   kLimitGap,
   kSlice,
   kRuleOfRound,

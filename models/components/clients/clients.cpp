@@ -208,7 +208,8 @@ void Clients::report_notices(Notices& notices) const {
                        "them: --set run.duration={ramp_up}",
                        {{"end", format_quantity(kernel().now())},
                         {"clients", name()},
-                        {"ramp_up", format_quantity(ramp)}}));
+                        {"ramp_up", format_quantity(ramp)},
+                        {"until_ns", ramp.count()}}));
   }
   if (const auto& load = options_.arrivals; load && load->recorded_until() > kernel().now()) {
     notices.add(NoticeCode::kLaterPeak,
@@ -217,7 +218,8 @@ void Clients::report_notices(Notices& notices) const {
                        "{recorded_until}; raise run.duration",
                        {{"clients", name()},
                         {"end", format_quantity(kernel().now())},
-                        {"recorded_until", format_quantity(load->recorded_until())}}));
+                        {"recorded_until", format_quantity(load->recorded_until())},
+                        {"until_ns", load->recorded_until().count()}}));
   }
 }
 

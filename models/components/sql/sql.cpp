@@ -332,8 +332,6 @@ bool Sql::has_left_replica_behind() const {
 }
 
 void Sql::report_notices(Notices& notices) const {
-  constexpr double kBusy = 0.8;
-  constexpr double kIdle = 0.2;
   ShardedStore::report_notices(notices);
   note_unlocked_writes(name(), unlocked_, notices);
   if (has_left_replica_behind()) {
@@ -372,28 +370,14 @@ void Sql::report_notices(Notices& notices) const {
     }
     return reading / std::max(reading + writing, 1.0);
   };
-  const auto utilisation = [](Host* host) {
-    return host->cores().busy().average(host->kernel().now()) /
-           static_cast<double>(host->cores().servers());
-  };
+  // The run keeps this notice only if a primary is busy.
   for (std::size_t shard = 0; shard < shards(); ++shard) {
-    Host* const server = &primary(shard).host();
-    double copies = 0;
-    for (std::size_t number = 0; number < size_of(shard); ++number) {
-      Host* const host = &member(shard, number).host();
-      copies = std::max(copies, host == server ? 0 : utilisation(host));
-    }
-    if (utilisation(server) > kBusy && copies < kIdle && read_share(primary(shard)) > kReadsMin) {
-      notices.add(
-          NoticeCode::kAdvice,
-          name(),
-          worded("{server} is {busy_percent:.0f}% busy and answers all reads, while its copies are "
-                 "idle: {cure}",
-                 {{"cure",
-                   size_of(shard) > 2 ? "write read_from: replicas"
-                                      : "add a replica, and write read_from: replicas"},
-                  {"server", server->name()},
-                  {"busy_percent", 100 * utilisation(server)}}));
+    if (size_of(shard) > 1 && read_share(primary(shard)) > kReadsMin) {
+      notices.add(NoticeCode::kIdleCopies,
+                  name(),
+                  worded("answers all reads, while its copies answer none: {cure} {key}: replicas",
+                         {{"cure", size_of(shard) > 2 ? "write" : "add a replica, and write"},
+                          {"key", "read_from"}}));
       return;
     }
   }

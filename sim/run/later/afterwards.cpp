@@ -166,6 +166,9 @@ void judge_afterwards(const ScenarioPlan& plan,
   }
   judge_unreached(
       plan, tested, joined(std::move(course.unreached), phases_of_day(plan, result)), result);
+  if (is_worth_running_on(result)) {
+    test_later_peaks(plan, tested, options.peaks, result);
+  }
   if (result.notices.find(NoticeCode::kLaterOverload) != nullptr ||
       result.notices.find(NoticeCode::kLaterPhase) != nullptr ||
       result.notices.find(NoticeCode::kFadingCache) != nullptr) {

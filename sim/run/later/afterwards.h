@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 
+#include "sim/run/later/later_peaks.h"
 #include "sim/run/replications.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
@@ -26,11 +27,12 @@ struct AfterwardsOptions {
   std::shared_ptr<const LaterCourse>* known_course = nullptr;
   /// Runs a plan with the servers that an unfinished move leaves. It may be empty.
   std::function<RunResult(const ScenarioPlan&)> run_later_servers{};
+  PeakRuns peaks{};  ///< for the peaks of the load that come after the written end
 };
 
-/// Makes each objective inconclusive that is missed later, or that the arithmetic of an unreached
-/// phase rules out. Adds a doubt for the first other unreached phase that could matter. The figures
-/// of `result` stay as they are.
+/// Makes each objective inconclusive that is missed later or at a later peak, or that the
+/// arithmetic of an unreached phase rules out. Adds a doubt for the first other unreached phase
+/// that could matter. The figures of `result` stay as they are.
 void judge_afterwards(const ScenarioPlan& plan,
                       const AfterwardsOptions& options,
                       RunResult& result);

@@ -36,6 +36,17 @@ void add_calculated_overloads(const ScenarioPlan& plan,
                               const RunResult& result,
                               SlowProcesses& all);
 
+/// Of the daily loads; 0 if there is none.
+[[nodiscard]] Duration longest_day(const ScenarioPlan& plan);
+
+/// Per second, without spikes and closed loops.
+[[nodiscard]] double requests_of_users_at(const ScenarioPlan& plan, Time now);
+
+/// The times since the start of the run at which a daily load, or a resource that several of them
+/// share, has a peak that the run lacks. Leaves out those that another one exceeds in each load.
+[[nodiscard]] std::vector<Time> unseen_peaks_of_day(const ScenarioPlan& plan,
+                                                    const RunResult& result);
+
 /// If the run has only a part of a day: the parts that arithmetic finds overloaded in the rest, and
 /// the quotas that whole days spend. No later run reaches these phases, because its load stays.
 [[nodiscard]] std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan,

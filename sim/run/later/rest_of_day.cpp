@@ -1,6 +1,7 @@
 // A daily load repeats, so an objective without an end also speaks of the hours that a run lacks.
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -48,14 +49,6 @@ Duration saving_time_of(const ResourceForecast& resource) {
   const auto* const limit =
       find_in(resource.part->plan.profile.limits, resource.resource, &Profile::Limit::name);
   return limit == nullptr ? Duration{0} : limit->saves_for;
-}
-
-Duration longest_day(const ScenarioPlan& plan) {
-  Duration day{0};
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
-  }
-  return day;
 }
 
 /// Includes the calls that did not arrive because no server was there for them.
@@ -125,12 +118,9 @@ std::vector<ResourceForecast> certain_overloads(const Traffic& traffic, const Pa
   return loads;
 }
 
-std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
-                                      const FleetSizes& sizes,
-                                      const PartNames& at_bound,
-                                      Duration day) {
+/// Each half hour and the peak of each daily load, in their order.
+std::vector<Time> sample_times_of_day(const ScenarioPlan& plan, Duration day) {
   constexpr std::int64_t kSamples = 48;
-  std::vector<DaySample> samples;
   std::vector<Time> times;
   times.reserve(kSamples + plan.parts.size());
   for (std::int64_t index = 0; index < kSamples; ++index) {
@@ -142,7 +132,15 @@ std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
     }
   }
   std::ranges::sort(times);
-  for (const Time now : times) {
+  return times;
+}
+
+std::vector<DaySample> samples_of_day(const ScenarioPlan& plan,
+                                      const FleetSizes& sizes,
+                                      const PartNames& at_bound,
+                                      Duration day) {
+  std::vector<DaySample> samples;
+  for (const Time now : sample_times_of_day(plan, day)) {
     const Traffic traffic = traffic_at(plan, now).with_sizes(sizes);
     samples.push_back({now, requests_of_sources(traffic), certain_overloads(traffic, at_bound)});
   }
@@ -199,7 +197,75 @@ FleetSizes sizes_for_rest(const ScenarioPlan& plan, const RunResult& result) {
   return state_without(model, lost, sizes_after_timeline(model)).sizes;
 }
 
+/// True if no daily load is noticeably lower at `now` than at `other`.
+bool is_as_busy(const ScenarioPlan& plan, Time now, Time other) {
+  constexpr double kNearlyAll = 0.995;
+  return std::ranges::all_of(plan.parts, [&](const ScenarioPlan::Part& part) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    const Profile::Source whole{.to = {}, .share = 1};
+    return !load || load->day == 0s ||
+           rate_without_spikes(*load, whole, now) >=
+               kNearlyAll * rate_without_spikes(*load, whole, other);
+  });
+}
+
+/// The peak of each daily load. If they differ, a resource that they share may be busiest between
+/// them, so its time counts too, and that of all requests together.
+std::set<Time> peaks_of_day(const ScenarioPlan& plan) {
+  std::set<Time> peaks;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (const auto& load = part.plan.profile.load; load && load->period > 0s) {
+      peaks.insert(load->peak_at);
+    }
+  }
+  if (peaks.size() <= 1) {
+    return peaks;
+  }
+  std::map<std::string, std::pair<double, Time>> busiest;  // by resource
+  const auto offer = [&busiest](const std::string& name, double load, Time now) {
+    auto& known = busiest.try_emplace(name, load, now).first->second;
+    known = load > known.first ? std::pair(load, now) : known;
+  };
+  for (const Time now : sample_times_of_day(plan, longest_day(plan))) {
+    const Traffic traffic = traffic_at(plan, now);
+    offer("", requests_of_sources(traffic), now);
+    for (const ResourceForecast& one : steady_loads(traffic).known) {
+      offer(one.name, one.servers ? one.servers->busy_instances() : one.load, now);
+    }
+  }
+  for (const auto& [name, highest] : busiest) {
+    peaks.insert(highest.second);
+  }
+  return peaks;
+}
+
 }  // namespace
+
+Duration longest_day(const ScenarioPlan& plan) {
+  Duration day{0};
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    day = std::max(day, part.plan.profile.load ? part.plan.profile.load->day : Duration{0});
+  }
+  return day;
+}
+
+double requests_of_users_at(const ScenarioPlan& plan, Time now) {
+  return requests_of_sources(traffic_at(plan, now));
+}
+
+std::vector<Time> unseen_peaks_of_day(const ScenarioPlan& plan, const RunResult& result) {
+  const Time middle = (result.warm_up + result.duration) / 2;
+  std::vector<Time> peaks;
+  for (const Time peak : peaks_of_day(plan)) {
+    const auto covers_it = [&](Time other) { return is_as_busy(plan, other, peak); };
+    const bool is_in_run = peak >= result.warm_up && peak <= result.duration;
+    if (!is_in_run && !covers_it(middle) && std::ranges::none_of(peaks, covers_it)) {
+      std::erase_if(peaks, [&](Time other) { return is_as_busy(plan, peak, other); });
+      peaks.push_back(peak);
+    }
+  }
+  return peaks;
+}
 
 std::vector<ResourceForecast> quotas_of_whole_days(const ScenarioPlan& plan) {
   const Duration day = longest_day(plan);
@@ -240,7 +306,8 @@ std::vector<SlowProcess> phases_of_day(const ScenarioPlan& plan, const RunResult
     if (phase) {
       phase->type = PhaseType::kDayPeak;
       phase->subject = one.part->name;
-      phase->is_likely_harmless = true;  // the run already has a doubt about its later peak
+      phase->is_likely_harmless =
+          true;  // a run at the peak tests it, or a doubt says that none did
       phases.push_back(std::move(*phase));
     }
   }
