@@ -546,7 +546,7 @@ scenarios:
   - {in: cache, match: {behind|origin|backend|backing|read_through|source|on_miss: "{c:sql}"}, write: {behind: {call: "{c}.read"}}}
   - {in: cache, match: {behind|origin|backend|backing|read_through|source|on_miss|miss: "{op:text}"}, write: {behind: {call: "{op}"}}}
   - {in: cache cdn, match: {warm|prewarm|preload: "true"}, write: {warm: settled}}
-  - {in: cache cdn, match: {warm|prewarm|preload: "false|cold|none"}, write: {warm: empty}}
+  - {in: cache cdn, match: {warm|prewarm|preload: false|cold|none}, write: {warm: empty}}
   - in: cache
     match: {lease|coalesce|single_flight|singleflight|request_coalescing: "true"}
     write: {lease: 1s}
