@@ -133,6 +133,17 @@ int save(const std::filesystem::path& folder,
   return kMet;
 }
 
+/// True if a known gap leaves an objective open only on the second side.
+bool has_new_gap(const Sides& sides) {
+  if (!sides.before.result || !sides.after.result) {
+    return false;
+  }
+  const Notices old = sides.before.result->notices.only(&Notice::withholds);
+  return std::ranges::any_of(sides.after.result->notices.all, [&old](const Notice& one) {
+    return one.withholds && std::ranges::count(old.all, one.gap_name(), &Notice::gap_name) == 0;
+  });
+}
+
 int compare(const CompareArguments& arguments) {
   const bool variant = arguments.second.empty();
   if (variant && arguments.settings.empty()) {
@@ -185,12 +196,17 @@ int compare(const CompareArguments& arguments) {
   text.replications = before.values.replications.size();
   text.has_other_names = components(before) != components(after);
   text.steady_seconds = after.values.is_steady ? after.values.measured_seconds : 0;
-  const std::string json = reports::comparison_json(text, changes);
   reports::Findings answer = reports::findings_of(text, changes);
   if (after.result && text.gate.verdict == Verdict::kMet) {
+    answer.qualify(after.result->notices.why_withheld());
+    if (has_new_gap(sides)) {
+      text.gate.verdict = Verdict::kInconclusive;
+      answer.withhold_verdict();
+    }
     answer.qualify(reports::doubt_clause(after.result->notices));
     answer.add_notices(after.result->notices.only(NoticeCode::kLaterPhase));
   }
+  const std::string json = reports::comparison_json(text, changes);
   explain_incomparable(sides.incomparable, arguments);
   const int saved =
       save(folder,

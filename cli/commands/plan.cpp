@@ -61,7 +61,8 @@ int print_answer(const PlanArguments& arguments,
                  std::string name = "") {
   name = name.empty() ? file_name_of(arguments.scenario) : name;
   const bool is_stopped = !report.stop_reason.empty() && Interrupt::signal() == 0;
-  const Verdict verdict = open.decide_verdict && report.verdict() == Verdict::kMet
+  const std::string gap = report.verdict() == Verdict::kMet ? trials.notices().why_withheld() : "";
+  const Verdict verdict = (open.decide_verdict || !gap.empty()) && report.verdict() == Verdict::kMet
                               ? Verdict::kInconclusive
                               : report.verdict();
   // The mistake in a script may be all that has kept the search from an answer.
@@ -91,6 +92,11 @@ int print_answer(const PlanArguments& arguments,
     }
     document.set("upper_bound", open.is_upper_bound());
     document.set("unknown_waits", open.names);
+    document.set("verdict", to_string(verdict));
+  }
+  if (!gap.empty()) {
+    answer.qualify(gap);
+    answer.withhold_verdict();
     document.set("verdict", to_string(verdict));
   }
   if (const Notices& notices = trials.notices(); !notices.all.empty()) {

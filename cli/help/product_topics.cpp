@@ -40,11 +40,12 @@ std::string labelled_paragraph(std::string_view label, std::string text) {
 
 std::string gap_text(const Gap& gap) {
   const std::vector<std::string> conditions = collected(gap.when, &GapCondition::text);
-  return fmt::format("{} {}",
-                     trimmed(gap.what),
-                     conditions.empty()
-                         ? gap.harmless
-                         : fmt::format("A run warns of it at: {}.", fmt::join(conditions, ", ")));
+  return fmt::format(
+      "{} {}{}",
+      trimmed(gap.what),
+      conditions.empty() ? gap.harmless
+                         : fmt::format("A run warns of it at: {}.", fmt::join(conditions, ", ")),
+      gap.risk.name.empty() ? "" : " Its name for accept_gaps is " + gap.risk.name + ".");
 }
 
 /// One row for the settings of each reason.
@@ -98,7 +99,7 @@ std::string own_settings_text(const Product& product) {
   return (text.empty()
               ? ""
               : "\nIts own settings that you may write beside like, and their keys:\n\n" + text) +
-         listed("These are ignored, and put a verdict in doubt", doubted) +
+         listed("These are ignored, and can leave an objective inconclusive", doubted) +
          listed("Generated drills with the real product have varied these", product.drilled) +
          harmless_text(product);
 }

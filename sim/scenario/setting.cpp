@@ -27,7 +27,7 @@ namespace {
 constexpr std::size_t kStepsMax = 32;
 constexpr std::size_t kFurtherItem = std::string::npos;  // the index [+]
 
-constexpr std::array<std::string_view, 15> kSections = {"napkin",
+constexpr std::array<std::string_view, 16> kSections = {"napkin",
                                                         "name",
                                                         "about",
                                                         "params",
@@ -39,6 +39,7 @@ constexpr std::array<std::string_view, 15> kSections = {"napkin",
                                                         "run",
                                                         "timeline",
                                                         "expect",
+                                                        "accept_gaps",
                                                         "claims",
                                                         "sweep",
                                                         "extends"};
