@@ -88,9 +88,19 @@ Node without_removals(const Node& map) {
   return removed == 0 ? map : Node::map(std::move(entries), map.mark());
 }
 
-/// The default bandwidth of a component outside the system limits only what it sends. A written one
-/// also limits what it receives, so the explained scenario must not state it.
+bool mentions_call_guard(const Node& node) {
+  bool is_found = node.at("budget") || node.at("breaker") || node.at("throttle");
+  for_each_child(node, [&](const Node& one) { is_found = is_found || mentions_call_guard(one); });
+  return is_found;
+}
+
+/// The explained scenario must not state such a default. The default bandwidth of a component
+/// outside the system limits only what it sends, and a written one also what it receives. Written
+/// users each have their own retry budget, breaker and throttle.
 bool acts_otherwise_if_written(const KeyInfo& key, const Node& map) {
+  if (key.name == "users") {
+    return mentions_call_guard(map);
+  }
   return key.name == "bandwidth" && is_among(map.at("belongs_to").text(), "users provider test");
 }
 
