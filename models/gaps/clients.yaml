@@ -1,8 +1,8 @@
 # Warnings for the limitations in docs/models/clients.md. docs/reference/product_files.md has the format.
 gaps:
   - what: >-
-      All users of one place share their breaker and retry budget, which would stop far fewer calls on separate devices.
-      Write the scope `component` if they are shared.
+      Clients without `users` have one breaker and one retry budget, which would stop far fewer calls on separate devices.
+      Write `users` for separate devices, or the scope `component` for one caller.
     kinds: [clients]
     when: [shared_guard]
     worsens: [outage]

@@ -14,7 +14,8 @@ components:
     calls: api.get
     timeout: 200ms                  # of one attempt
     deadline: 1s                    # of all attempts together
-    retry: {backoff: exponential, jitter: full, retries: 3, base: 10ms, cap: 200ms, budget: 20%}
+    retry:                          # all calls share the budget, as behind a gateway
+      {backoff: exponential, jitter: full, retries: 3, base: 10ms, cap: 200ms, budget: 20%, budget_scope: component}
 
   api: {kind: service, replicas: 4, cores: 4, on: {get: [{work: {exponential: 10ms}}]}}
 

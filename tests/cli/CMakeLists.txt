@@ -361,6 +361,12 @@ add_test(NAME Parts.BehaveAsRealOnes/push_servers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/push_servers.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes/network_cards
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/network_cards.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/lost_packets
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/lost_packets.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/separate_users
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/separate_users.py $<TARGET_FILE:napkin>)
+add_test(NAME Parts.BehaveAsRealOnes/limiters
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/limiters.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes/managed_balancers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/managed_balancers.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.CachesFaultsAndOptionsMeanWhatTheySay/caches

@@ -37,7 +37,15 @@ class Phones(Answers):
         """A ping fails after half of its period and its timeout. The devices are back 2 s after their network."""
         self.assertEqual(self.stored("sockets.ping.every=never"), 0)
         self.assertAlmostEqual(self.stored("sockets.ping={every: 10s, timeout: 10s}"), 40 * (32 - 15), delta=120)
-        self.assertAlmostEqual(self.stored(), 40 * (32 - 3), delta=80)
+
+    def test_a_server_pings_by_default(self):
+        """Every 25 s with a timeout of 20 s. The 14 groups of devices have random phases, which vary by 2 s."""
+        stored = self.stored("timeline[0].for=60s", "run.duration=80s")
+        self.assertAlmostEqual(stored, 40 * (62 - 32.5), delta=40 * 5)
+
+    def test_an_outage_within_the_timeout_of_a_ping_closes_no_connection(self):
+        short = ("sockets.client.check={every: 10s, failures: 5}", "sockets.ping.every=1s", "timeline[0].for=4s")
+        self.assertEqual(self.stored(*short), 0)
 
     def test_a_message_into_a_dead_socket_is_a_failed_delivery(self):
         failed = self.figures(CHAT, ["failed(deliver) > 0"], "sockets.ping.every=never")[0]
@@ -49,12 +57,6 @@ class Phones(Answers):
         during, after = self.figures(CHAT, ["connections(sockets, 13s..14s) > 0", "connections(sockets, end) > 0"],
                                      *rare)
         self.assertEqual((during, after), (0, 210))
-
-    def test_a_run_says_if_it_rests_on_a_server_that_knows_without_pings(self):
-        self.assertIn("dead_sockets", self.codes(CHAT))
-        for harmless in ("sockets.ping.every=5s", "timeline=[{at: 10s, kill: 'sockets[0]'}]",
-                         "chat.on.send=[{publish: sockets.push}]"):
-            self.assertNotIn("dead_sockets", self.codes(CHAT, harmless), harmless)
 
     def test_more_servers_do_not_share_a_broadcast(self):
         """Each server hears 100 messages a second, for 30%. Together, they also spend 40% on 200 pushes."""

@@ -52,19 +52,34 @@ def timeline(*entries):
 
 
 class CpuLimit(unittest.TestCase):
+    SWEEP = "every: 1001ms", 100.05  # 100 requests, which meet each millisecond of the period once
+
     def test_stops_work_until_the_next_period(self):
-        # 13 + 87 + 13 + 87 + 4 ms, counted from the start of a period.
-        for work, milliseconds, throttled in (("30ms", 204.25, 2 / 3), ("10ms", 10.5, 0), ("13ms", 13.5, 0)):
-            run = Run(f"cpu_limit: 130m, on: {{get: [{{work: {work}}}]}}", "constant: 1/s", 10.5,
+        # With r ms left in the period, 30 ms of work take r + 104 ms from r = 13 on, 117 ms from r = 4 on, and else
+        # 204 ms. Of their periods, 2 of 3, 1 of 3 and 2 of 4 are throttled.
+        slow = (87 * (56.5 + 104) + 9 * 117 + 4 * 204) / 100 + 0.5
+        for work, milliseconds, delta, throttled in (("30ms", slow, 0.5, 191 / 304), ("10ms", 10.5, 0.01, 0),
+                                                     ("13ms", 13.5, 0.01, 0)):
+            run = Run(f"cpu_limit: 130m, on: {{get: [{{work: {work}}}]}}", *self.SWEEP,
                       ["mean(get) < 1s", "throttled(web) < 100%"])
-            self.assertAlmostEqual(run.values[0] / 1e6, milliseconds, delta=0.01)
+            self.assertAlmostEqual(run.values[0] / 1e6, milliseconds, delta=delta)
             self.assertAlmostEqual(run.values[1], throttled)
 
     def test_is_shared_by_all_threads(self):
-        # Four threads use 100 ms in 25 ms, so each gets its last 5 ms in the next period.
+        # Four threads use 100 ms in 25 ms. So they need r + 5 ms from r = 25 on, 30 ms from r = 5 on, and else 105 ms.
         run = Run("cpu_limit: 1, on: {get: [{parallel: [{work: 30ms}, {work: 30ms}, {work: 30ms}, {work: 30ms}]}]}",
-                  "constant: 1/s", 10.5, ["mean(get) < 1s"])
-        self.assertAlmostEqual(run.values[0] / 1e6, 105.25, delta=0.01)
+                  *self.SWEEP, ["mean(get) < 1s"])
+        self.assertAlmostEqual(run.values[0] / 1e6, (75 * 67.5 + 20 * 30 + 5 * 105) / 100 + 0.5, delta=0.4)
+
+    def test_has_periods_whose_phase_the_seed_draws(self):
+        # Each request of a run meets the same phase, and takes between 117 and 204 ms.
+        keys = "cpu_limit: 130m, on: {get: [{work: 30ms}]}"
+        run = Run(keys, "constant: 1/s", 10.5, ["mean(get) < 1s"], settings=["run.replications=20"])
+        mean = run.result["expectations"][0]
+        self.assertTrue(mean["lowest"] < 158.8e6 < mean["highest"], mean)
+        for arrivals, is_lasting in (("constant: 1/s", True), ("poisson: 1/s", False)):
+            codes = [one["code"] for one in Run(keys, arrivals, 10.5).result["notices"]]
+            self.assertEqual("lasting_draw" in codes, is_lasting, arrivals)
 
     def test_is_the_base_of_the_utilisation(self):
         run = Run("cpu_limit: 0.5, " + WORK, seconds=10, measures=["utilisation(web) < 100%"])
@@ -76,9 +91,9 @@ class CpuLimit(unittest.TestCase):
         self.assertIn("--set web.replicas=3", run.text)  # 3 cores of work / 1.5 / 70%
 
     def test_limits_other_kinds_and_hosts_on_machines(self):
-        run = Run("kind: sql, machine: box, read: 30ms, cpu_limit: 130m", "constant: 1/s", 10.5, ["mean(read) < 1s"],
+        run = Run("kind: sql, machine: box, read: 30ms, cpu_limit: 130m", *self.SWEEP, ["mean(read) < 1s"],
                   top="machines: {box: {vcpus: 4}}", calls="web.read")
-        self.assertAlmostEqual(run.values[0] / 1e6, 204.25, delta=0.1)
+        self.assertAlmostEqual(run.values[0] / 1e6, 158.8, delta=0.6)  # as for a service
 
 
 class Memory(unittest.TestCase):
