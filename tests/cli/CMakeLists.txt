@@ -32,6 +32,8 @@ set(is_current ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> NAPKIN_PYTHO
 napkin_add_cli_test(Determinism.ResultIsTheSameInEveryEnvironment commands/same_in_every_environment.sh)
 napkin_add_cli_test(CommandLine.RefusesWithTheReasonAndTheWayOut commands/refusals.sh)
 napkin_add_cli_test(CommandLine.InterruptLeavesPartialResults commands/interrupted.sh)
+add_test(NAME CommandLine.KeepsCompleteResults
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/kept_results.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.WritesThroughPipesAndLinks commands/output_paths.sh)
 napkin_add_cli_test(CommandLine.EndsHonestly commands/honest_endings.sh)
 napkin_add_cli_test(CommandLine.HelpsANewcomer commands/commands.sh)

@@ -25,6 +25,16 @@ timeline:
 run: {seed: 4, duration: 30s}
 expect: ["p95(get, before 9s) < 100ms", "error_rate(get, 9s..20s) < 60%"]
 """
+SHOP = """napkin: 1
+name: Two operations that share nothing
+components:
+  readers: {kind: clients, arrivals: {constant: 4/s}, calls: index.search}
+  index: {kind: service, on: {search: [{work: 5ms}]}}
+  buyers: {kind: clients, arrivals: {constant: 10/s}, calls: orders.buy}
+  orders: {kind: service, start_up: 1s, on: {buy: [{work: 5ms}]}}
+timeline: [{at: 5s, crash: orders}]
+run: {duration: 20s, replications: 5}
+"""
 # The design, the edit, the status, and a row that must not pass.
 CITED = (("drill", "wait: 0ms", "wait: 150ms", 1, "p99(pay, before 39s)"),
          ("drill", "every: 1s", "every: 2s", 1, "outage(kill api[0])"),
@@ -165,6 +175,38 @@ class Review(Case):
         self.propose(SMALL, "40/s", "30/s")
         (self.folder / "napkin.accepted").write_text("x.yaml: rate(get) # fewer users\n")
         self.compare(0)
+
+    def test_a_line_accepts_only_its_own_operation(self):
+        accepted = self.folder / "napkin.accepted"
+        self.propose(SHOP, "start_up: 1s", "start_up: 4s")
+        accepted.write_text("x.yaml: p50(search) # a better ranking\nx.yaml: error_rate(buy) # slower\n")
+        rows = {row["name"]: row for row in self.compare(0, "--json", "--effort=0")["rows"]}
+        self.assertEqual(rows["outage(crash orders)"]["accepted"], "slower")
+        accepted.write_text("x.yaml: p50(search) # a better ranking\n")
+        self.assertIn("outage(crash orders)", unpassed(self.compare(1, "--json", "--effort=0")))
+        self.propose(SHOP, "10/s", "5/s")
+        for operation, status in ("search", 1), ("buy", 0):
+            accepted.write_text(f"x.yaml: rate({operation}) # fewer users\n")
+            self.compare(status, "--effort=0")
+
+    def test_accept_writes_what_is_read_for_any_name(self):
+        names = ["shop #2", "#1", "a: b # c", '"it\'s"', "no\u00a0break", " lead", "two\nlines", "back\\slash"]
+        for name in names:
+            (self.folder / f"{name}.yaml").write_text(SHOP)
+        # The change removes this line, and needs one like it.
+        accepted = self.folder / "napkin.accepted"
+        accepted.write_text("shop #2.yaml: design # C:\\old #1: gone\n")
+        self.git("init", "--initial-branch=main")
+        self.git("add", ".")
+        self.propose(SHOP)
+        for file in [accepted, *(self.folder / f"{name}.yaml" for name in names)]:
+            file.unlink()
+        self.compare(1, ".")
+        self.compare(2, ".", "--accept=\u00a0")
+        self.compare(0, ".", "--accept= C:\\old\u00a0#1:\ngone")
+        text = self.compare(0, ".", "-v")
+        self.assertEqual(text.count("C:\\old #1: gone"), len(names), text)
+        self.assertNotIn("accepts nothing", text)
 
 
 unittest.main()

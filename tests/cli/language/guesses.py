@@ -1,5 +1,6 @@
 """guesses.py NAPKIN SOURCE: a usual guess works, or its one error prints the edit that keeps its meaning."""
 
+import functools
 import json
 import os
 import pathlib
@@ -165,6 +166,78 @@ def each_short_form_is_accepted_and_explained():
         assert any(all(re.search(pattern, row[1]) for pattern in patterns) for row in rows), rule
 
 
+def outcome(system, *options):
+    """The scenario as napkin reads it; None if it is refused."""
+    (folder / "s.yaml").write_text(as_text(system).replace('"null"', "null"))
+    ended = napkin("explain", "s.yaml", *options)
+    assert ended.returncode in (0, 2), ended.stderr
+    return parsed(ended.stdout)
+
+
+def last_number_in(value):
+    """The way to it, and another number for its place; None without one."""
+    if isinstance(value, str):
+        return ([], re.sub(r"\d+(?!.*\d)", lambda digits: str(int(digits[0]) + 1), value)) if re.match(
+            r"\d", value) else None
+    for key, part in reversed(list(value.items() if isinstance(value, dict) else enumerate(value))):
+        if found := last_number_in(part):
+            return [key, *found[0]], found[1]
+    return None
+
+
+def with_value(system, way, value):
+    here = changed = json.loads(json.dumps(system))
+    for key in way[:-1]:
+        here = here[key]
+    if value is None:
+        del here[way[-1]]
+    else:
+        here[way[-1]] = value
+    return changed
+
+
+def each_short_form_is_set_and_removed_like_any_key():
+    """A setting or a child has the effect of the same edit in the file."""
+    wrong = []
+    for place, guess, _, wanted in (row for row in read_guesses() if row[2] == "=="):
+        system, long_form = system_with(place, guess), parsed(f"{{{wanted}}}")
+        start = [int(key) if key.isdigit() else key for key in place.split(".") if key]
+        for key, value in parsed(f"{{{guess}}}").items():
+            edits = [] if key in long_form else [([key], None)]
+            if value != long_form.get(key) and (number := last_number_in(value)):
+                edits.append(([key, *number[0]], number[1]))
+            for way, new in edits:
+                path = "".join(f"[{one}]" if isinstance(one, int) else f".{one}" for one in start + way)[1:]
+                edited = outcome(with_value(system, start + way, new))
+                if outcome(system, f"--set={path}={new or 'null'}") != edited:
+                    wrong.append(f"{guess}: --set {path}={new}")
+                if "[" not in path and len(way) == 1:
+                    (folder / "base.yaml").write_text(as_text(system))
+                    child = functools.reduce(lambda below, one: {one: below}, reversed(start + way), new or "null")
+                    if outcome({"napkin": "1", "extends": "base.yaml"} | child) != edited:
+                        wrong.append(f"{guess}: a child with {child}")
+    assert not wrong, "\n".join(wrong)
+
+
+def short_forms_take_fractions_parameters_and_sweeps():
+    short = system_with("components.users", "rps: 40, timeout_ms: 1500")
+    users = explained(short, "--set=users.rps=2.5", "--set=users.timeout_ms=0.5")["components"]["users"]
+    assert (users["arrivals"]["poisson"], users["timeout"]) == ("2.5/s", "0.5ms"), users
+    users = explained(short, "--set=users.rps=7", "--set=users.arrivals.poisson=9/s")["components"]["users"]
+    assert users["arrivals"]["poisson"] == "9/s", users
+    for below, above in ("40", "{n}"), ("{n + 1}", "7"):
+        (folder / "base.yaml").write_text(as_text(system_with("components.users", f'rps: "{below}" ++ params: {{n: 7}}')))
+        child = {"napkin": "1", "extends": "base.yaml", "components": {"users": {"rps": above}}}
+        assert explained(child)["components"]["users"]["arrivals"]["poisson"] == "7/s", above
+    queue = system_with("components.jobs", "consumers: {call: api.put}")
+    assert explained(queue, "--set=jobs.consumers.retries=4")["components"]["jobs"]["consumers"][0]["attempts"] == "5"
+    (folder / "s.yaml").write_text(
+        SMALL.replace("rows.read", "rows.read, retries: 3") + "timeline: [{at: 0s, slow: rows, factor: 4}]")
+    swept = json.loads(printed("sweep", "s.yaml", "--duration=1s", "--effort=0", "--json", "--set=run.replications=1",
+                               "--vary=timeline[0].factor=1,2", "--vary=web.on.view[0].retries=null,1"))
+    assert len(swept["points"]) == 4, swept
+
+
 def short_forms_mix_with_settings_bases_and_products():
     short = parsed(SMALL.replace("{poisson: 100/s}", '"{load}"').replace("rows.read", "rows.read, retries: 3")
                    + "params: {load: 100/s}")
@@ -268,6 +341,8 @@ with tempfile.TemporaryDirectory() as temporary:
     folder = pathlib.Path(temporary)
     each_hint_keeps_the_meaning()
     each_short_form_is_accepted_and_explained()
+    each_short_form_is_set_and_removed_like_any_key()
+    short_forms_take_fractions_parameters_and_sweeps()
     short_forms_mix_with_settings_bases_and_products()
     each_error_has_a_hint()
     each_rule_has_a_guess_with_its_keys()
