@@ -121,7 +121,6 @@ moves:
     name: reshardCollection
     title: reshardCollection
     source: MongoDB source, resharding_server_parameters.idl
-    leaves_out: Its cut-over blocks the writes to the whole collection.
     values:
       - {key: copy, value: unlimited, basis: assumed}
       - {key: threads, value: per_shard, basis: assumed}
