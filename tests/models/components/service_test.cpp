@@ -64,6 +64,30 @@ run: {duration: 10.05s}
   EXPECT_THAT(mistakes("open: five"), testing::HasSubstr("expected a number or a quantity"));
 }
 
+// Of 10 requests a second, 20 begin while the service is closed. Each waits until it opens.
+TEST(Service, ARequestSeesASettingChangeUntilItSetsThatName) {
+  const auto failures = [](const std::string& first_step) {
+    return run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: web.get, timeout: 1min}
+  web:
+    kind: service
+    settings: {closed: 0}
+    on:
+      get:
+        - )" + first_step +
+               R"(
+        - {while: closed > 0, repeat: 30, steps: [{wait: 100ms}]}
+        - branch: [{when: closed > 0, steps: [{fail: unavailable}]}, {steps: []}]
+timeline: [{at: 0.95s, set: web.closed, to: 1, for: 2s}]
+run: {duration: 7s}
+)")
+        .failed("get", "unavailable");
+  };
+  EXPECT_EQ(failures("wait: 1ms"), 0);
+  EXPECT_EQ(failures("set: {closed: closed}"), 20);
+}
+
 TEST(Service, AdmitsNoMoreRequestsThanItsLimit) {
   const Outcome outcome = run(R"(
 components:

@@ -118,7 +118,7 @@ TEST(RaftMember, ReplicasAnswerReadsWhileThereIsNoLeader) {
                               "replicas: 3, read_from: replicas");
   EXPECT_GT(outcome.operation("write").failures.total(6s, 10s), 180);
   EXPECT_LT(outcome.operation("read").failures.total(6s, 10s), 40);
-  EXPECT_EQ(outcome.value("violations(db)"), 0);
+  EXPECT_FALSE(outcome.has_value("violations(db)"));  // replicas promise no order
 }
 
 TEST(RaftMember, RejectsWritesWithoutAFreeCore) {

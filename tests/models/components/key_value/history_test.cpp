@@ -94,8 +94,10 @@ TEST(KeyValueHistory, ReadsOfSeveralKeysAreCheckedKeyByKey) {
 }
 
 TEST(KeyValueHistory, SmallerQuorumsPromiseNothing) {
-  EXPECT_EQ(violations("nodes: 5, n: 3, r: 1, w: 1", R"([{at: 2s, isolate: "kv[2]", for: 1s}])"),
-            0);
+  const Outcome outcome =
+      run(scenario("nodes: 5, n: 3, r: 1, w: 1", "expect: [violations(kv) == 0]\n"));
+  EXPECT_FALSE(outcome.has_value("violations(kv)"));
+  EXPECT_EQ(outcome.result.expectations.at(0).verdict, Verdict::kInconclusive);
 }
 
 TEST(KeyValueHistory, IsRecordedOnlyIfAnObjectiveNeedsIt) {

@@ -6,8 +6,8 @@
 namespace napkin::components {
 namespace {
 
-/// Rows that break a promise of the database, of ten that are read and written all the time.
-double broken_rows(const std::string& keys, const std::string& timeline = "[]") {
+/// Ten rows are read and written all the time.
+Outcome use_ten_rows(const std::string& keys, const std::string& timeline = "[]") {
   return run(fmt::format(R"(
 components:
   users:
@@ -22,8 +22,12 @@ expect: [violations(db) == 0]
 timeline: {}
 )",
                          keys,
-                         timeline))
-      .value("violations(db)");
+                         timeline));
+}
+
+/// Rows that break a promise of the database.
+double broken_rows(const std::string& keys, const std::string& timeline = "[]") {
+  return use_ten_rows(keys, timeline).value("violations(db)");
 }
 
 const char* const kFailOver = R"([{at: 3.001s, kill: "db.shard[0].primary", for: 3s}])";
@@ -58,7 +62,10 @@ TEST(SqlHistory, AReadReturnsNoWriteThatTheReplicasDoNotHave) {
 }
 
 TEST(SqlHistory, ReplicasPromiseNothing) {
-  EXPECT_EQ(broken_rows("replicas: 2, read_from: replicas"), 0);
+  const Outcome outcome = use_ten_rows("replicas: 2, read_from: replicas");
+  EXPECT_FALSE(outcome.has_value("violations(db)"));
+  EXPECT_EQ(outcome.result.expectations.at(0).verdict, Verdict::kInconclusive);
+  EXPECT_TRUE(outcome.result.expectations.at(0).reason.contains("write read_from: primary"));
 }
 
 }  // namespace

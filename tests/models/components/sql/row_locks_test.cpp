@@ -1,4 +1,5 @@
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -10,6 +11,8 @@ namespace napkin::components {
 namespace {
 
 using testing::Contains;
+using testing::DoubleNear;
+using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -38,6 +41,7 @@ TEST(RowLocks, ANamedRowTakesOneWriteAfterTheOther) {
         writing("", "call: db.write, key: 7", "shards: 4"),
         writing("key: 7", "call: db.write", "max_connections: 100"),
         writing("users: 1", "call: db.write", "locks: all"),
+        writing("users: 1", "call: db.write", "rows: 10"),
         writing("",
                 "call: db.transaction, changes: [{key: user, add: 1}, {key: 7, add: 1}]",
                 kTwoTables)}) {
@@ -63,6 +67,32 @@ run: {duration: 1s}
   diagnostics.throw_if_any();
   const ResourceForecasts forecasts = steady_loads(Traffic(plan));
   EXPECT_NEAR(find_named(forecasts.known, "db.row_lock", &ResourceForecast::name).load, 0.6, 1e-9);
+}
+
+// Each of four rows gets a quarter of 400 writes a second, which take 5 ms.
+TEST(RowLocks, ArithmeticKnowsTheStatedRows) {
+  const auto loads = [](const std::string& keys) {
+    Diagnostics diagnostics;
+    const ScenarioPlan plan = plan_of(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 400/s}, calls: db.write, key: )" +
+                                          keys + R"(}
+  db: {kind: sql, cores: 16, write: 5ms, rows: 100}
+run: {duration: 1s}
+)",
+                                      diagnostics);
+    diagnostics.throw_if_any();
+    std::vector<double> found;
+    for (const ResourceForecast& one : steady_loads(Traffic(plan)).known) {
+      if (one.name == "db.row_lock") {
+        found.push_back(one.load);
+      }
+    }
+    return found;
+  };
+  EXPECT_THAT(loads("{zipf: {n: 4, s: 0.001}}"), ElementsAre(DoubleNear(0.5, 0.01)));
+  EXPECT_THAT(loads("7"), ElementsAre(DoubleNear(2, 0.01)));
+  EXPECT_THAT(loads("{uniform: {low: 200, high: 203}}"), ElementsAre());  // inserts
 }
 
 TEST(RowLocks, NoAdviceWidensAPoolInFrontOfOne) {
@@ -95,6 +125,7 @@ TEST(RowLocks, LastUntilTheCommit) {
 
 TEST(RowLocks, OtherWritesDoNotWait) {
   for (const Outcome& outcome : {writing("", "call: db.write", "locks: all"),
+                                 writing("", "call: db.write", "rows: 1M"),
                                  writing("key: 7", "call: db.write, key: user"),
                                  writing("key: 7", "call: db.write", "locks: none"),
                                  writing("key: 7", "call: db.write", "like: etcd"),
@@ -105,11 +136,11 @@ TEST(RowLocks, OtherWritesDoNotWait) {
 }
 
 TEST(RowLocks, APopularKeyWithoutALockIsNamedAsAGap) {
-  const auto gap = Contains(HasSubstr("its lock for more than half of the time"));
-  const Outcome hot = writing("users: 3", "call: db.write");  // 83% for each key
+  const auto gap = Contains(HasSubstr("took no row lock"));
+  const Outcome hot = writing("users: 2", "call: db.write");  // 125% for each key
   EXPECT_NEAR(static_cast<double>(hot.completed("buy")), 5000, 10);
   EXPECT_THAT(hot.result.warnings(), gap);
-  EXPECT_THAT(writing("users: 8", "call: db.write").result.warnings(), Not(gap));  // 31%
+  EXPECT_THAT(writing("users: 32", "call: db.write").result.warnings(), Not(gap));  // 8%
 }
 
 TEST(RowLocks, TransfersInBothDirectionsDoNotDeadlock) {
