@@ -101,6 +101,32 @@ def plain_cut_over_holds_the_writes(napkin):
     assert verdicts(result)[0] == "missed"
 
 
+def cut_over_holds_all_rewritten_rows(napkin):
+    """Of the writes of a pause of 4s, those of the first 3s time out after 1s: 20/s x 3s, if all rows move."""
+    for store, move, share in (({"shards": 1}, {"shards": 1, "by": "rewriting"}, 1),
+                               ({"shards": 1}, {"shards": 2, "by": "rewriting"}, 1),
+                               ({"shards": 3, "like": "mongodb"},
+                                {"shards": 3, "by": "reshardCollection", "at_least": "0s"}, 1),
+                               ({"shards": 1}, {"shards": 2}, 0.5)):
+        result = answer(napkin, system(
+            {"users": users(20, "db.write", key=keys(1000), timeout="1s", deadline="1s"),
+             "db": {"kind": "sql", "rows": 1000, **store}},
+            [{"at": "1s", "do": "db.reshard", "with": {**move, "step": "0s", "discovery_takes": "4s"}}], 10,
+            ["failed(write) == 0"]))
+        near(values(result)[0], 60 * share, 12)
+
+
+def rewrite_catches_up_with_all_writes(napkin):
+    """The writes change 50/s x 1kB, so a copy of 100kB ends at 200kB/s, and never at 30kB/s."""
+    for rate, moving in (("200kB/s", 0), ("30kB/s", 1)):
+        result = answer(napkin, system(
+            {"users": users(50, "db.write", key=keys(100)), "db": {"kind": "sql", "rows": 100, "row_bytes": "1kB"}},
+            [{"at": "1s", "do": "db.reshard",
+              "with": {"shards": 1, "by": "rewriting", "copy": rate, "step": "0s", "keep": "0s"}}], 20,
+            ["moving(db) == 0%"]))
+        near(values(result)[0], moving, 0.01)
+
+
 def cut_over_checks_the_lag(napkin):
     result = cut_over(napkin, lag_max="1s", retry_after="2s")
     assert values(result)[0] == 0 and values(result)[1] < 100e6, values(result)
@@ -402,6 +428,7 @@ def many_producers_fill_no_batches(napkin):
 
 
 CASES = (map_of_regions_keeps_the_standby, plan_knows_a_rollback, copy_shares_its_line, failover_needs_a_full_copy,
+         cut_over_holds_all_rewritten_rows, rewrite_catches_up_with_all_writes,
          plain_cut_over_holds_the_writes, cut_over_checks_the_lag, cut_over_gives_up, hasty_roll_of_a_database,
          hasty_roll_of_brokers, changed_throttle_acts_at_once, ring_copy_outlives_a_crash,
          leaving_node_sends_its_own_rows, commit_needs_all_its_standbys,

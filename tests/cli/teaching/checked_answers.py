@@ -179,6 +179,19 @@ class Promises(unittest.TestCase):
             self.assertEqual(done.returncode, 3, done.stdout)
             self.assertIn("checked nothing", done.stdout)
 
+    def test_wrong_answers_are_a_miss_unless_the_scenario_allows_them(self) -> None:
+        stale = USERS % ("[{call: db.put}]", returning("call: old.get"), READS + "promise: latest, stale_for: 100ms")
+        other = "expect=[failed(write) == 0]"
+        claim = "claims=[{says: fresh, from: us, measure: wrong_answers(right), is: at_most, value: 0, known: refuted}]"
+        for status, command, *settings in [(1, "run", "expect=[]"), (1, "check", other), (0, "run", other, claim),
+                                           (0, "run", "expect=[stale_answers(right) > 0]"),
+                                           (1, "run", "expect=[missing_answers(right) == 0]"),
+                                           (0, "run", other, "components.right.stale_for=510ms")]:
+            with self.subTest(settings):
+                done = napkin(command + " -j 1", stale, *settings)
+                self.assertEqual(done.returncode, status, done.stdout)
+                self.assertEqual("MISSED  wrong_answers(right) is" in done.stdout, status == 1, done.stdout)
+
     def test_mistakes_have_hints(self) -> None:
         for terms, hint in [("reads: [app.read], promise: latest", "write readers.read"),
                             ("reads: [readers.raed], promise: latest", '"read"'),
