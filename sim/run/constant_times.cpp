@@ -11,6 +11,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/measure/verdicts.h"
 #include "sim/model/durations.h"
 #include "sim/run/intentions.h"
 #include "sim/stats/fullness.h"

@@ -106,6 +106,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kRecopied, "recopied", NoticeWeight::kWarning},
     {NoticeCode::kUnmeasuredModel, "unmeasured_model", NoticeWeight::kWarning},
     {NoticeCode::kIdleReplicas, "idle_replicas", NoticeWeight::kNote},
+    {NoticeCode::kPeakHeld, "peak_held", NoticeWeight::kNote},
     {NoticeCode::kInput, "input", NoticeWeight::kNote},
     {NoticeCode::kRange, "range", NoticeWeight::kNote},
     {NoticeCode::kAssumedClient, "assumed_client", NoticeWeight::kNote},

@@ -76,6 +76,7 @@ enum class NoticeCode : std::uint8_t {
   kRecopied,
   kUnmeasuredModel,
   kIdleReplicas,
+  kPeakHeld,
   kInput,
   kRange,
   kAssumedClient,

@@ -15,6 +15,7 @@
 #include "sim/compile/plan_scenario.h"
 #include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
+#include "sim/measure/verdicts.h"
 #include "sim/model/autoscaling.h"
 #include "sim/model/held_peaks.h"
 #include "sim/model/settled_keys.h"
@@ -45,7 +46,7 @@ double events_a_second_at(const ScenarioPlan& plan, const RunResult& written, Ti
 }
 
 /// Whole seconds, so that a command with this time reads well.
-Duration time_for_events(double events, double events_a_second) {
+Duration seconds_with_events(double events, double events_a_second) {
   constexpr double kSecondsMax = 1e8;
   return std::chrono::seconds{
       static_cast<std::int64_t>(std::min(events / events_a_second, kSecondsMax))};
@@ -70,9 +71,10 @@ PeakVariant times_at_day_peak(const SystemModel& model,
   constexpr Duration kMeasuredLeast = 10s;
   const ScenarioPlan& plan = model.plan();
   const Duration hour = longest_day(plan) / 24;
-  const Duration affordable = time_for_events(std::max(effort, kVariantEffort), events_a_second);
+  const Duration affordable =
+      seconds_with_events(std::max(effort, kVariantEffort), events_a_second);
   const Duration near_peak = std::max<Duration>(
-      std::clamp(time_for_events(kEnoughEvents, events_a_second), hour / 6, hour), 1min);
+      std::clamp(seconds_with_events(kEnoughEvents, events_a_second), hour / 6, hour), 1min);
   const auto measured_after = [&](Time since) {
     return std::min({written.measured(), near_peak, std::max(affordable - since, kMeasuredLeast)});
   };
@@ -132,14 +134,15 @@ std::vector<PeakVariant> peak_variants(const ScenarioPlan& plan,
   const std::vector<const LoadShape*> loads = model.loads();
   std::vector<PeakVariant> variants;
   Time longer = end_of_cut_loads(written);
-  if (find_in(plan.warnings, NoticeCode::kLaterPeak, &Diagnostic::code) == nullptr) {
-    // A search has placed the peaks of the curves itself.
-  } else if (longest_day(plan) == 0s &&
-             std::ranges::count_if(loads, [](auto* one) { return !one->curve.empty(); }) <= 1) {
+  // A search has placed the peaks of the curves itself, and removed their warnings.
+  const bool lacks_peak =
+      std::ranges::count(plan.warnings, NoticeCode::kLaterPeak, &Diagnostic::code) > 0;
+  if (lacks_peak && longest_day(plan) == 0s &&
+      std::ranges::count_if(loads, [](auto* one) { return !one->curve.empty(); }) <= 1) {
     variants.push_back({.settings = peak_settings(plan, {.until = written.duration}),
                         .since = written.warm_up,
                         .until = written.duration});
-  } else {
+  } else if (lacks_peak) {
     const std::vector<Time> peaks = unseen_peaks_of_day(plan, written);
     for (const Time peak : peaks) {
       variants.push_back(
@@ -223,6 +226,16 @@ void judge_at_peak(const PeakPlan& variant,
                    const std::vector<std::size_t>& tested,
                    RunResult& result) {
   const std::string harm = harm_beside_objectives(peak, tested.size());
+  const std::string options =
+      fmt::format("{}", fmt::join(collected(variant.settings, option_for), " "));
+  if (harm.empty() && std::ranges::all_of(peak.expectations, [](const ExpectationResult& one) {
+        return one.verdict == Verdict::kMet;
+      })) {
+    result.notices.add(NoticeCode::kPeakHeld,
+                       "",
+                       worded("The system also holds at a later peak of its load: {options}",
+                              {{"options", options}}));
+  }
   for (std::size_t index = 0; index < tested.size(); ++index) {
     const Expectation& objective = variant.plan.expectations[index];
     const ExpectationResult& then = peak.expectations.at(index);
@@ -232,7 +245,6 @@ void judge_at_peak(const PeakPlan& variant,
         (!is_missed && (then.verdict == Verdict::kMet || own.verdict != Verdict::kMet))) {
       continue;
     }
-    const auto options = collected(variant.settings, option_for);
     std::vector<NoticeValue> values{
         {"objective", objective.text},
         {"written", format_quantity(result.duration)},
@@ -241,7 +253,7 @@ void judge_at_peak(const PeakPlan& variant,
          then.verdict == Verdict::kMissed ? later_figure_text(objective.measure.kind, then)
          : is_missed                      ? harm
                                           : then.reason},
-        {"options", fmt::format("{}", fmt::join(options, " "))}};
+        {"options", options}};
     if (then.value) {
       values.emplace_back("value", *then.value);
     }

@@ -198,7 +198,7 @@ FleetSizes sizes_for_rest(const ScenarioPlan& plan, const RunResult& result) {
 }
 
 /// True if no daily load is noticeably lower at `now` than at `other`.
-bool is_as_busy(const ScenarioPlan& plan, Time now, Time other) {
+bool has_loads_of(const ScenarioPlan& plan, Time now, Time other) {
   constexpr double kNearlyAll = 0.995;
   return std::ranges::all_of(plan.parts, [&](const ScenarioPlan::Part& part) {
     const std::optional<LoadShape>& load = part.plan.profile.load;
@@ -257,10 +257,10 @@ std::vector<Time> unseen_peaks_of_day(const ScenarioPlan& plan, const RunResult&
   const Time middle = (result.warm_up + result.duration) / 2;
   std::vector<Time> peaks;
   for (const Time peak : peaks_of_day(plan)) {
-    const auto covers_it = [&](Time other) { return is_as_busy(plan, other, peak); };
+    const auto covers_it = [&](Time other) { return has_loads_of(plan, other, peak); };
     const bool is_in_run = peak >= result.warm_up && peak <= result.duration;
     if (!is_in_run && !covers_it(middle) && std::ranges::none_of(peaks, covers_it)) {
-      std::erase_if(peaks, [&](Time other) { return is_as_busy(plan, peak, other); });
+      std::erase_if(peaks, [&](Time other) { return has_loads_of(plan, peak, other); });
       peaks.push_back(peak);
     }
   }
