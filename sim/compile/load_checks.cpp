@@ -125,41 +125,32 @@ class LoadCheck {
     }
   }
 
-  /// The limits of a consumer hold for all of its replicas together.
-  void check_workers(const Profile::Call& call,
-                     const ScenarioPlan::Part& callee,
-                     Diagnostics& diagnostics) {
+  /// A total of workers, or the partitions of a consumer that works in order, may be too few.
+  void check_workers(const Profile::Call& call, const ScenarioPlan::Part& callee) {
     const Profile& profile = callee.plan.profile;
     if (profile.servers.empty() || !profile.are_instances_interchangeable ||
         profile.starts_on_demand) {
-      if (find_in(call.limits, Profile::Workers::kOfReplica, &Profile::Limit::workers) != nullptr) {
-        diagnostics.error(call.to.node,
-                          "workers_each needs a service without on_demand",
-                          "write workers instead");
-      }
       return;
     }
-    const Profile::Servers& servers = profile.servers.front();
-    const auto cores = static_cast<double>(servers.instances * servers.each);
-    double at_once = cores;
+    const auto replicas = static_cast<double>(profile.servers.front().instances);
+    double at_once = replicas;
     std::vector<std::string> keys;
     for (const Profile::Limit& limit : call.limits) {
-      const double size =
-          limit.size * static_cast<double>(limit.is_of_callee ? servers.instances : 1);
-      if (!limit.is_of_instance && !limit.key.empty() && size < cores) {
-        at_once = std::min(at_once, size);
+      if (!limit.is_of_instance && !limit.key.empty() && !limit.grows_with(profile) &&
+          limit.size < replicas) {
+        at_once = std::min(at_once, limit.size);
         keys.push_back(limit.key);
       }
     }
-    if (at_once < static_cast<double>(servers.instances)) {
+    if (!keys.empty()) {
       warn(NoticeCode::kIdleReplicas,
            "consumers",
-           fmt::format("{} keeps at most {:.0f} of the {} replicas of {} busy",
+           fmt::format("{} keeps at most {:.0f} of the {:.0f} replicas of {} busy",
                        name_,
                        at_once,
-                       servers.instances,
+                       replicas,
                        plan_.common_name(callee)),
-           fmt::format("for all their cores, raise {} to {:.0f}", fmt::join(keys, " and "), cores));
+           fmt::format("for all of them, raise {} to {:.0f}", fmt::join(keys, " and "), replicas));
     }
   }
 
@@ -185,7 +176,7 @@ class LoadCheck {
 
 }  // namespace
 
-void check_loads(ScenarioPlan& plan, Diagnostics& diagnostics) {
+void check_loads(ScenarioPlan& plan, Diagnostics& /*diagnostics*/) {
   const PartIndex index = plan.part_index();
   const bool has_many_keys = std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
     return std::ranges::any_of(part.plan.profile.sources,
@@ -217,7 +208,7 @@ void check_loads(ScenarioPlan& plan, Diagnostics& diagnostics) {
         if (const auto callee = call.is_awaited
                                     ? std::nullopt
                                     : index.resolve(call.to.component, plan.scope_of(part))) {
-          check.check_workers(call, plan.parts[*callee], diagnostics);
+          check.check_workers(call, plan.parts[*callee]);
         }
       }
     }

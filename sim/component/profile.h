@@ -123,7 +123,7 @@ struct Profile {
   /// The part of a store for which a caller has one pool.
   enum class PoolScope : std::uint8_t { kComponent, kShard, kServer };
 
-  /// The workers of a consumer that pull its messages.
+  /// The workers of a consumer. With kOfReplica, each of its replicas has `Limit::size` of them.
   enum class Workers : std::uint8_t { kNone, kTotal, kOfReplica };
 
   /// A resource besides the cores: a pool, a quota, a lock, a network card.
@@ -134,15 +134,26 @@ struct Profile {
     bool is_shared = false;
     Node node{};  ///< its settings in the scenario
     Use use = Use::kCall;
-    double each = 0;            ///< nanoseconds
-    std::string key{};          ///< that changes it, below `node` or else below the component
-    bool is_of_callee = false;  ///< each instance of the callee has `size` units
+    double each = 0;    ///< nanoseconds
+    std::string key{};  ///< that changes it, below `node` or else below the component
     Workers workers = Workers::kNone;  ///< if its units are such
+    double total_max = 0;  ///< with Workers::kOfReplica: of all replicas together; 0: no limit
     PoolScope scope = PoolScope::kComponent;
     Duration saves_for{0};   ///< what it leaves unused within so long a time pays for a peak
     std::int64_t quota = 0;  ///< of a rate limiter: the value of `key`
     bool kills = false;      ///< one request too many restarts the instance
     Law pauses{};            ///< with kPause: the time of one
+
+    /// True if its size follows the number of instances of this callee.
+    [[nodiscard]] bool grows_with(const Profile& callee) const {
+      return workers == Workers::kOfReplica && callee.are_instances_interchangeable;
+    }
+
+    /// Its units if the callee has so many instances.
+    [[nodiscard]] double size_for(const Profile& callee, double callee_instances) const {
+      const double all = grows_with(callee) ? size * callee_instances : size;
+      return total_max > 0 && total_max < all ? total_max : all;
+    }
   };
 
   /// The work, delays and calls in one lane follow each other. Lane 0 is the request itself.

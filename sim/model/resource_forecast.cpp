@@ -446,9 +446,9 @@ class Forecaster {
                                              : round_trip_of(callee.region, callee.operation);
     for (const Profile::Limit& limit : call.limits) {
       ResourceForecast resource = resource_of(*caller.part, limit);
-      if (limit.is_of_callee) {
+      if (const Profile& fleet = called.part->plan.profile; limit.grows_with(fleet)) {
         const Frequency instances = useful_instances(call, *called.part);
-        resource.capacity *= instances.times;
+        resource.capacity *= limit.size_for(fleet, instances.times) / limit.size;
         resource.bound |= instances.bound.opposite();
       }
       Frequency own = rate;

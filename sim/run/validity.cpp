@@ -4,13 +4,16 @@
 #include <cstddef>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/traffic.h"
 #include "sim/run/intentions.h"
@@ -173,25 +176,84 @@ void note_unconnected_targets(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
-/// A message that was given up is neither lost nor late, so the usual objectives do not see it.
+/// The objectives on one of these measures of a component, or of its copy in any region.
+std::vector<std::size_t> objectives_on(const ScenarioPlan& plan,
+                                       const std::string& component,
+                                       std::string_view functions) {
+  const ScenarioPlan::Part* const part = plan.find_part(component);
+  std::vector<std::size_t> found;
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const Measure& measure = plan.expectations[index].measure;
+    const std::string target = measure.target.text();
+    if (is_among(measure.function, functions) &&
+        (target == component || (part != nullptr && target == plan.common_name(*part)))) {
+      found.push_back(index);
+    }
+  }
+  return found;
+}
+
+/// A message that was given up is not late, so a backlog may be short only for that reason. This
+/// is as designed if another queue has got the message, or if an objective counts it.
 void note_given_up(const ScenarioPlan& plan, RunResult& result) {
   for (const ComponentResult& queue : result.components) {
-    const std::string measure = "dead(" + queue.name + ")";
-    const auto* const dead = find_in(result.values, measure, &NamedValue::name);
+    const auto count_of = [&](const std::string& function) {
+      const auto* const count =
+          find_in(result.values, function + "(" + queue.name + ")", &NamedValue::name);
+      return count == nullptr ? 0 : count->value;
+    };
+    const double dead = count_of("dead");
+    if (dead == 0 || plan.expectations.empty()) {
+      continue;
+    }
+    const bool are_lost = count_of("lost") > 0;
     const auto sees_them = [&queue](const Measure* one) {
       return one->function == "dead" || queue.sent.contains(one->target.text());
     };
-    if (dead != nullptr && dead->value > 0 && !plan.expectations.empty() &&
-        std::ranges::none_of(plan.measures(), sees_them)) {
-      result.notices.add(NoticeCode::kGivenUp,
-                         queue.name,
-                         worded("{queue} gave up {messages} messages after their last attempt, and "
-                                "no objective counts them; add {measure} == 0",
-                                {{"queue", queue.name},
-                                 {"messages", value_text(QuantityKind::kCount, dead->value)},
-                                 {"measure", measure}}));
+    if (std::ranges::any_of(plan.measures(), sees_them) ||
+        (are_lost && !objectives_on(plan, queue.name, "lost").empty())) {
+      continue;
+    }
+    const std::string measure = (are_lost ? "lost(" : "dead(") + queue.name + ")";
+    Notice notice =
+        notice_of(NoticeCode::kGivenUp,
+                  queue.name,
+                  worded("{queue} gave up {messages} messages after their last attempt, and "
+                         "no objective counts them; add {measure} == 0",
+                         {{"queue", queue.name},
+                          {"messages", value_text(QuantityKind::kCount, dead)},
+                          {"measure", measure}}));
+    Risk risk{.effect = queue.name + " has discarded messages, and these do not count as waiting",
+              .remedy = "write more attempts or dead_letters, or limit " + measure};
+    for (const std::size_t index : objectives_on(plan, queue.name, "lag length queue_max")) {
+      risk.worsens.push_back(result.expectations[index].text);
+    }
+    if (are_lost && !risk.worsens.empty()) {
+      notice.risk = std::move(risk);
+    }
+    result.notices.add(std::move(notice));
+  }
+}
+
+/// Writes that a fault may have lost concern only the objectives whose windows include that time.
+void narrow_unsafe_writes(const ScenarioPlan& plan, RunResult& result) {
+  for (Notice& notice : result.notices.all) {
+    const NoticeValue* const since = find_in(notice.values, "since_seconds", &NoticeValue::name);
+    if (notice.code != NoticeCode::kBestCaseLog || !notice.risk || since == nullptr) {
+      continue;
+    }
+    notice.risk->worsens.clear();
+    for (const std::size_t index : objectives_on(plan, notice.risk->component, "lost")) {
+      const Time end = plan.expectations[index].measure.window.end.value_or(kTimeMax);
+      if (to_seconds(end) > std::get<double>(since->value) &&
+          result.expectations[index].verdict != Verdict::kMissed) {
+        notice.risk->worsens.push_back(result.expectations[index].text);
+      }
     }
   }
+  std::erase_if(result.notices.all, [](const Notice& one) {
+    return one.code == NoticeCode::kBestCaseLog && one.risk && one.risk->worsens.empty();
+  });
 }
 
 bool is_about_measure(const Notice& notice, const Measure& measure) {
@@ -201,15 +263,12 @@ bool is_about_measure(const Notice& notice, const Measure& measure) {
 /// A store qualifies some of its measures, which matters only if an objective relies on them.
 void forget_notices_without_objective(const ScenarioPlan& plan, RunResult& result) {
   std::erase_if(result.notices.all, [&](const Notice& one) {
-    if (one.code != NoticeCode::kCutOff && one.code != NoticeCode::kBestCaseLog) {
+    if (one.code != NoticeCode::kCutOff) {
       return false;
     }
     for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
-      const ExpectationResult& own = result.expectations[index];
-      const bool relies = one.code == NoticeCode::kCutOff
-                              ? own.invalid == one.code
-                              : own.verdict == Verdict::kMet && own.limit <= 1 && own.value == 0;
-      if (relies && is_about_measure(one, plan.expectations[index].measure)) {
+      if (result.expectations[index].invalid == one.code &&
+          is_about_measure(one, plan.expectations[index].measure)) {
         return false;
       }
     }
@@ -272,6 +331,7 @@ void judge_validity(const ScenarioPlan& plan,
     }
   }
   forget_notices_without_objective(plan, result);
+  narrow_unsafe_writes(plan, result);
   result.timeline = events_of_all(replications);
   judge_timeline(plan, result);
   note_untested_faults(plan, replications, result);

@@ -1,5 +1,7 @@
 #include "sim/station/pool.h"
 
+#include <algorithm>
+
 namespace napkin {
 
 void Lease::release() {
@@ -88,6 +90,14 @@ Lease Pool::try_check_out(std::int64_t amount) {
   }
   hand_out(amount);
   return Lease(*this, amount);
+}
+
+void Pool::resize(std::int64_t size) {
+  NAPKIN_ASSERT(options_.minimum == options_.maximum && size >= 1);
+  options_.minimum = size;
+  options_.maximum = size;
+  open_ = std::max(size, in_use());
+  serve_line();
 }
 
 void Pool::hand_out(std::int64_t amount) {

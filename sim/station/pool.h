@@ -152,6 +152,10 @@ class Pool {
   /// A check-out that does not wait, and needs no event. Requires: `minimum` equals `maximum`.
   [[nodiscard]] Lease try_check_out(std::int64_t amount = 1);
 
+  /// Those who hold an item keep it, also above a smaller size. Requires: `minimum` equals
+  /// `maximum`, and `size` is at least 1.
+  void resize(std::int64_t size);
+
   [[nodiscard]] std::int64_t in_use() const { return holders_.items; }
 
   [[nodiscard]] std::int64_t waiting() const { return waiting_; }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>  // uint64_t
 #include <vector>   // vector
 
@@ -23,6 +24,11 @@ class AcknowledgedWrites {
   [[nodiscard]] std::uint64_t term() const { return term_; }
 
   [[nodiscard]] bool empty() const { return end_ - begin_ == unheard_.size(); }
+
+  /// Their mean rate, over at least a second.
+  [[nodiscard]] double per_second() const {
+    return static_cast<double>(end_ - begin_) / std::max(to_seconds(last_ - first_), 1.0);
+  }
 
   /// The times of the first and the last `add`.
   [[nodiscard]] Time first() const { return first_; }

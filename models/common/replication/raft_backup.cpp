@@ -28,7 +28,7 @@ Task<Reply> RaftMember::load_backup(const Request& request) {
   if (stage == BackupStage::kOpen) {
     restores_ = false;
     if (leads()) {
-      observer_.found_primary(shard(), host().kernel().now());
+      observer_.found_primary(shard(), number(), host().kernel().now());
     }
   } else if (log_.restored < request.user && !std::exchange(restores_, true)) {
     note_restore();

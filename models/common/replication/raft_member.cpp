@@ -302,7 +302,7 @@ void RaftMember::restore(const Content& image) {
 
 void RaftMember::lead() {
   acknowledged_.emplace_back(raft_.term());
-  observer_.found_primary(shard(), host().kernel().now());
+  observer_.found_primary(shard(), number(), host().kernel().now());
 }
 
 void RaftMember::host_crashed(DiskFate disk) {

@@ -347,6 +347,12 @@ void ShardMember::host_crashed(DiskFate disk) {
   if (is_primary_ && rules_.replication.is_replicated()) {
     host().close_for(kByNoPrimary);
   }
+  const bool is_lost = disk == DiskFate::kLost || !rules_.persists;
+  if (is_primary_ && rules_.replication.is_replicated() && !acknowledged().empty() &&
+      (rules_.replication.replication == algorithms::ReplicationMode::kAsynchronous ||
+       alone_.since)) {
+    observer_.lost_lone_primary(shard(), number(), !is_lost, host().kernel().now());
+  }
   log_.cut(log_.durable);
   if (is_primary_) {
     observer_.cut(addresses_.shard, term_, log_.end);
@@ -357,7 +363,6 @@ void ShardMember::host_crashed(DiskFate disk) {
   crashed_at_ = host().kernel().now();
   has_restarted_ = true;
   lacks_shard_ = false;
-  const bool is_lost = disk == DiskFate::kLost || !rules_.persists;
   if (is_lost) {
     forget_log();
     note_path(host(), "lost_disk");

@@ -201,7 +201,7 @@ void ShardMember::open(bool is_promoted) {
 void ShardMember::report_if_serving() {
   const Time now = host().kernel().now();
   if (is_primary_ && is_up_to_date() && now >= opens_at_) {
-    observer_.found_primary(shard(), now);
+    observer_.found_primary(shard(), number(), now);
   }
 }
 

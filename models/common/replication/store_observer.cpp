@@ -7,8 +7,19 @@
 
 namespace napkin::components {
 
-void StoreObserver::found_primary(std::size_t shard, Time now) {
+Time StoreObserver::unsafe_since(bool fails_over) const {
+  Time since = unsafe_since_;
+  for (const auto& [shard, crash] : lone_primaries_) {
+    since = fails_over ? std::min(since, crash.second) : since;
+  }
+  return since;
+}
+
+void StoreObserver::found_primary(std::size_t shard, std::size_t member, Time now) {
   Turns::take();
+  if (const auto crash = lone_primaries_.extract(shard); crash && crash.mapped().first != member) {
+    unsafe_since_ = std::min(unsafe_since_, crash.mapped().second);
+  }
   for (PrimaryLosses* const losses : {&losses_, &restores_}) {
     const auto lost = losses->without_since.find(shard);
     if (lost != losses->without_since.end()) {

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>        // size_t
 #include <cstdint>        // int64_t, uint64_t
 #include <map>            // map
 #include <unordered_map>  // unordered_map
-#include <vector>         // vector
+#include <utility>
+#include <vector>  // vector
 
 #include "models/common/replication/member_log.h"
 #include "models/structures/movable.h"
@@ -83,6 +85,21 @@ class StoreObserver {
     losses_.without_since.emplace(shard, now);
   }
 
+  /// The crashed primary did not wait for its replicas. Its last writes are safe only if it
+  /// `keeps_log`, and is the next primary too.
+  void lost_lone_primary(std::size_t shard, std::size_t member, bool keeps_log, Time now) {
+    Turns::take();
+    if (keeps_log) {
+      lone_primaries_.try_emplace(shard, member, now);
+    } else {
+      unsafe_since_ = std::min(unsafe_since_, now);
+    }
+  }
+
+  /// The first crash after which a shard went on without such writes; kTimeMax if there is none.
+  /// With `fails_over`, this will also happen to a shard whose primary has not returned.
+  [[nodiscard]] Time unsafe_since(bool fails_over) const;
+
   /// A backup replaces the data of a shard.
   void began_restore(std::size_t shard, Time now) {
     Turns::take();
@@ -99,7 +116,7 @@ class StoreObserver {
   [[nodiscard]] const std::map<std::size_t, double>& lost_items() const { return lost_items_; }
 
   /// A member has become the primary of a shard.
-  void found_primary(std::size_t shard, Time now);
+  void found_primary(std::size_t shard, std::size_t member, Time now);
 
   [[nodiscard]] const PrimaryLosses& losses() const { return losses_; }
 
@@ -138,7 +155,9 @@ class StoreObserver {
   const RecordedStore& store_;
   PrimaryLosses losses_;
   PrimaryLosses restores_;
-  std::map<std::size_t, double> lost_items_;  // by shard
+  std::map<std::size_t, double> lost_items_;                            // by shard
+  std::map<std::size_t, std::pair<std::size_t, Time>> lone_primaries_;  // by shard; since when
+  Time unsafe_since_ = kTimeMax;
   StoreHistory* history_ = nullptr;
   std::unordered_map<std::uint64_t, std::vector<Write>> writes_;  // by key
   std::uint64_t versions_ = 0;

@@ -254,6 +254,7 @@ class ShardedStore : public WithMembers<WithClients<structures::StructureServers
   [[nodiscard]] CopyStream stream_to(const StoreMember& replica) const;
   /// A warning about members without their data; may be empty.
   [[nodiscard]] std::string lack_of_copies(std::size_t shard) const;
+  void note_unsafe_failover(Notices& notices) const;
   /// A caller that only reads may still take a promoted member for a replica.
   void note_outdated_readers(Notices& notices) const;
   /// Acknowledged changes that are no longer in the log.

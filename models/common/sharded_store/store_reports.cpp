@@ -10,6 +10,7 @@
 #include "models/common/control/control_group.h"
 #include "models/common/replication/raft_member.h"
 #include "models/common/replication/store_member.h"
+#include "models/common/replication/unsafe_writes.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/common/sharded_store/sharded_store.h"
 #include "sim/base/numbers.h"
@@ -43,28 +44,43 @@ void note_open_loss(const char* measure,
   }
 }
 
-void note_best_case_log(const std::string& store,
-                        const ReplicationKeys& keys,
-                        const PrimaryLosses& losses,
-                        Notices& notices) {
-  if (keys.is_replicated() && keys.fails_over() &&
-      keys.replication == algorithms::ReplicationMode::kAsynchronous &&
-      (losses.count > 0 || !losses.without_since.empty())) {
-    notices.add(NoticeCode::kBestCaseLog,
-                "lost(" + store + ")",
-                worded("{store} copies its writes asynchronously, so a real crash of its primary "
-                       "can lose the last ones. The simulated log leaves before the reply, and "
-                       "always arrives",
-                       {{"store", store}}));
+}  // namespace
+
+/// A primary that is paused or cut off is replaced without a crash. Its last acknowledgement then
+/// tells when that was.
+void ShardedStore::note_unsafe_failover(Notices& notices) const {
+  const ReplicationKeys& keys = options_.rules.replication;
+  const bool is_asynchronous = keys.replication == algorithms::ReplicationMode::kAsynchronous;
+  const Time crash = observer_.unsafe_since(keys.fails_over());
+  Time since = crash;
+  double per_second = 0;
+  for (const auto& one : members_) {
+    const bool was_replaced =
+        is_asynchronous && control_ && control_->record(one->shard()).fail_overs > 0;
+    for (const AcknowledgedWrites& writes : one->acknowledged()) {
+      per_second = std::max(per_second, writes.per_second());
+      if (was_replaced && !writes.empty() && writes.term() < control_->record(one->shard()).term) {
+        since = std::min(since, crash == kTimeMax ? writes.last() : crash);
+      }
+    }
+  }
+  if (since != kTimeMax) {
+    note_unsafe_writes(
+        name(),
+        {.because = is_asynchronous ? "acknowledges writes before a replica has them"
+                                    : "had stopped waiting for a replica to get its writes",
+         .remedy =
+             is_asynchronous ? "write replication: semi_sync" : "write acknowledge_timeout: never",
+         .per_second = per_second,
+         .since = region().world().calendar().date_of(since)},
+        notices);
   }
 }
-
-}  // namespace
 
 void ShardedStore::report_notices(Notices& notices) const {
   note_open_loss("fail_over_time", name(), observer_.losses(), kernel().now(), notices);
   note_open_loss("restore_time", name(), observer_.restores(), kernel().now(), notices);
-  note_best_case_log(name(), options_.rules.replication, observer_.losses(), notices);
+  note_unsafe_failover(notices);
   if (control_) {
     control_->report_notices(notices);
   }

@@ -7,6 +7,7 @@
 
 #include "models/common/calls/caller_pool.h"
 #include "models/common/engines/pool_turnover.h"
+#include "models/common/replication/unsafe_writes.h"
 #include "models/common/servers/key_shares.h"
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
@@ -323,6 +324,35 @@ void KeyValue::report_notices(Notices& notices) const {
                         {"store", name()}}));
   }
   report_siblings(notices);
+  note_unsafe_disks(notices);
+}
+
+/// A write that waits for one copy depends on one disk. One that waits only for the copies of one
+/// region depends on the disks of that region.
+void KeyValue::note_unsafe_disks(Notices& notices) const {
+  const QuorumSize& w = options_.w;
+  const auto has_lost_disk = [](const auto& one) { return one->has_lost_disk(); };
+  if (observer_.acknowledged_writes() == 0 || std::ranges::none_of(nodes_, has_lost_disk)) {
+    return;
+  }
+  std::int64_t unsafe = !w.is_local && w.copies == 1 ? 1 : 0;  // copies that were lost together
+  for (const auto& [place, copies] : options_.copies) {
+    const auto is_safe = [&](const auto& one) {
+      return one->host().region().name() == place && !one->has_lost_disk();
+    };
+    if ((w.is_local || w.copies <= copies) && std::ranges::none_of(nodes_, is_safe)) {
+      unsafe = std::max(unsafe, copies);
+    }
+  }
+  if (unsafe > 0 && unsafe < options_.total_copies()) {
+    note_unsafe_writes(name(),
+                       {.because = unsafe == 1 ? "acknowledges writes that only one node has"
+                                               : "acknowledges writes that only one region has",
+                        .remedy = fmt::format("write w: {}", unsafe + 1),
+                        .per_second = static_cast<double>(observer_.acknowledged_writes()) /
+                                      std::max(to_seconds(kernel().now()), 1e-3)},
+                       notices);
+  }
 }
 
 void KeyValue::report_siblings(Notices& notices) const {

@@ -150,6 +150,7 @@ class KeyValue final : public WithMembers<WithClients<>>,
   /// True once all has arrived that can still arrive.
   [[nodiscard]] bool go_on_with_transfer();
   void end_transfer();
+  void note_unsafe_disks(Notices& notices) const;
   void note_lost_rows();
   [[nodiscard]] std::int64_t lost_rows() const;
   void host_crashed(DiskFate disk) override;

@@ -50,6 +50,9 @@ class KeyValueNode final : public KeyedServer, private HostListener {
 
   KeyValueNode(Host& host, const Setup& setup);
 
+  /// At any time of the run.
+  [[nodiscard]] bool has_lost_disk() const { return disks_lost_ > 0; }
+
   /// Uses this KeyValueRing from now on, if it is newer. Every node has one from the start; later
   /// ones come by message.
   void adopt(const Content& ring);

@@ -272,6 +272,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   [[nodiscard]] Task<bool> join(Partition& partition, Endpoint& leader);
   [[nodiscard]] Task<bool> fetch(Partition& partition, Endpoint& leader);
 
+  void note_crash_of_leader(const Partition& partition, DiskFate disk);
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
   [[nodiscard]] Task<void> open_after(Duration delay);

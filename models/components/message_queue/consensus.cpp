@@ -226,6 +226,9 @@ Task<void> MessageQueue::Broker::Consensus::lead_in(Term term) {
     co_return;
   }
   resign();
+  if (options().acknowledges_early()) {
+    broker_.queue_.order_.losses.elect(partition_.number, broker_.number_, host().kernel().now());
+  }
   partition_.term = term;
   partition_.log.lead(term);
   // Raft has replicated all that the log has, so consumers wait for no follower.

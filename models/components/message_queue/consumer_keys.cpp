@@ -9,11 +9,10 @@ void declare_workers(Declaration<ConsumerKeys>& keys) {
       .scales_as(Scaling::kAmount)
       .at_least(1)
       .at_most(100000)
-      .otherwise("1")
-      .unless("workers_each")
+      .optional()
       .help(
-          "messages in progress at once, in equal shares on the instances; with group: on each "
-          "instance")
+          "instead of workers_each: messages in progress at once on all replicas together, "
+          "whatever their number; with group: on each replica")
       .setting()
       .more("busy", "the consumer gets more messages at once")
       .less("timeouts", "a backlog drains more slowly")
@@ -21,26 +20,18 @@ void declare_workers(Declaration<ConsumerKeys>& keys) {
   keys.count("workers_each", &ConsumerKeys::workers_each)
       .at_least(1)
       .at_most(100000)
+      .otherwise("1")
+      .unless("workers")
       .help(
-          "instead of workers: those of each replica of a service, so that their number follows "
-          "its size")
+          "messages in progress at once on each replica of a service, so that their number follows "
+          "its size; any other consumer counts as one replica")
       .setting()
       .more("busy", "the consumer gets more messages at once")
       .less("timeouts", "a backlog drains more slowly")
       .lumps(Lumping::kSteady);
   keys.check([](const ConsumerKeys& options, const KeyPlaces& places) {
-    if (!options.workers_each) {
-      return;
-    }
-    if (options.group) {
-      places.error(
-          "workers_each", "in a group, workers are those of each instance", "write workers");
-    } else if (places.given("workers")) {
+    if (options.workers_each && places.given("workers")) {
       places.error("workers", "the workers are given twice", "remove workers or workers_each");
-    } else if (!options.policy.is_plain()) {
-      places.error("workers_each",
-                   "these workers pull their messages, without a policy of calls",
-                   "write attempts and retry_delay instead of that policy");
     }
   });
 }
@@ -84,7 +75,7 @@ void declare_redelivery(Declaration<ConsumerKeys>& keys) {
       .weakens()
       .lumps(Lumping::kSteady);
   keys.key("dead_letters", &ConsumerKeys::dead_letters, values::call_reference())
-      .help("the queue that then gets it, such as failed.publish; default: it is only counted");
+      .help("the queue that then gets it, such as failed.publish; default: the message is lost");
   keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
       .role(KeyRole::kRedelivery)
       .otherwise("1s")

@@ -121,7 +121,8 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
       add_pools(*region.workers[consumer], pools);
       add_once(services, region.workers[consumer]->service);
     }
-    const std::int64_t instances = keys.workers_each ? serving_instances(services) : 1;
+    const bool follows_size = keys.workers_each && !has_members(consumer);
+    const std::int64_t instances = follows_size ? serving_instances(services) : 1;
     for (const Members& members : members_) {
       for (std::size_t index = 0; members.consumer == consumer && index < members.list.size();
            ++index) {
@@ -136,9 +137,8 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     const std::int64_t owed = is_spread_ ? book_.waiting() : recorders()[consumer]->in_flight();
     state.waiting = std::max<std::int64_t>(state.waiting + owed, 0);
     state.arrived = state.served + owed;
-    state.capacity =
-        std::max(keys.workers_each ? 0 : state.capacity, keys.usable_workers(instances));
-    if (keys.workers_each && !keys.pending_max) {
+    state.capacity = std::max(follows_size ? 0 : state.capacity, keys.usable_workers(instances));
+    if (follows_size && !keys.pending_max) {
       state.capacity_ns = *keys.workers_each * listed_ns(services, now);
     }
     state.name = holdups_[consumer].workers().resource;

@@ -19,8 +19,7 @@ bool workers_pull(const ConsumerKeys& consumer, const Caller& caller) {
   const ClientKeys& client = caller.client_keys();
   const bool is_plain = consumer.policy.is_plain() && !client.retry && !client.deadline &&
                         client.balance.value_or("round_robin") == "round_robin";
-  return dynamic_cast<const Roster*>(&service) != nullptr && !service.places_requests() &&
-         (is_plain || consumer.workers_each);
+  return dynamic_cast<const Roster*>(&service) != nullptr && !service.places_requests() && is_plain;
 }
 
 }  // namespace
@@ -35,11 +34,17 @@ void MessageQueue::Broker::connect(const Directory& all) {
     const Caller& caller = *callers_.back();
     timeouts_.push_back(consumer.timeout.with(caller.client_keys()));
     pulls_.emplace_back();
-    if (workers_pull(consumer, caller)) {
-      Component& service = *caller.target().component;
-      if (World& world = host().region().world(); !world.has_begun()) {
-        world.keep_together(host().region(), service.region());  // it reads the roster
-      }
+    Component& service = *caller.target().component;
+    const bool pulls = workers_pull(consumer, caller);
+    const bool reads_roster =
+        pulls || (consumer.workers_each && dynamic_cast<Roster*>(&service) != nullptr);
+    if (World& world = host().region().world(); reads_roster && !world.has_begun()) {
+      world.keep_together(host().region(), service.region());
+    }
+    if (!pulls && consumer.workers_each) {
+      workers(pulls_.size() - 1).follow(service);
+    }
+    if (pulls) {
       pulls_.back() = std::make_unique<WorkerClient>(
           host(), service, caller.client_keys(), workers(pulls_.size() - 1), number_);
     } else if (!consumer.has_group()) {
@@ -52,9 +57,10 @@ void MessageQueue::Broker::connect(const Directory& all) {
 /// further process waits for a new instance.
 std::int64_t MessageQueue::Broker::processes_max(std::size_t consumer) const {
   const ConsumerKeys& own = keys(consumer);
+  const WorkerPlaces& places = workers(consumer);
   return own.in_order ? 1
-                      : own.open_max(workers(consumer).listed) * (own.batch ? 2 : 1) +
-                            (own.workers_each ? 1 : 0);
+                      : own.open_max(places.listed) * (own.batch ? 2 : 1) +
+                            (own.workers_each && places.service != nullptr ? 1 : 0);
 }
 
 void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
@@ -216,6 +222,7 @@ Task<void> MessageQueue::Broker::take(QueueWorker& worker,
   if (pulls_[consumer]) {
     co_await pulls_[consumer]->take(worker, avoid);
   } else {
+    workers(consumer).resize(host().kernel().now());
     worker.lease = co_await workers(consumer).all.check_out(host().tasks());
   }
 }

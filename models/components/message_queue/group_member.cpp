@@ -37,7 +37,7 @@ MessageQueue::Member::Member(MessageQueue& queue,
       client_(static_cast<LeaderClient&>(queue.client_of(instance.host()))),
       workers_(host().kernel(),
                fmt::format("{}.{}.consumer[{}]", instance.address(), queue.name(), consumer_),
-               {.minimum = keys().workers, .maximum = keys().workers}) {
+               {.minimum = keys().all_workers(), .maximum = keys().all_workers()}) {
   host().add_listener(*this);
   host().run_in_background([this] { return take_part(); });
 }
@@ -257,7 +257,7 @@ const Holdup& MessageQueue::Member::holdup_in(const Stretch& busy, Time asked) c
   if (now == asked && busy.awaited_polls <= (now - busy.since) / kPartOfPolls) {
     return holdups.partition();
   }
-  return now > asked || workers_.in_use() >= keys().workers ? holdups.workers() : kByPolls;
+  return now > asked || workers_.in_use() >= keys().all_workers() ? holdups.workers() : kByPolls;
 }
 
 /// True when the message is done or given up. False if it has to stop between two attempts.

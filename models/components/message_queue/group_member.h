@@ -63,7 +63,7 @@ class MessageQueue::Member final : private HostListener {
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
 
   /// True if its partitions may have to wait for each other.
-  [[nodiscard]] bool is_crowded() const { return std::ssize(positions_) > keys().workers; }
+  [[nodiscard]] bool is_crowded() const { return std::ssize(positions_) > keys().all_workers(); }
 
   [[nodiscard]] std::size_t consumer() const { return consumer_; }
 

@@ -17,7 +17,8 @@ MessageBook::MessageBook(std::size_t partitions,
       opened_in_(partitions),
       removed_bytes_(partitions),
       opened_bytes_(partitions),
-      owed_(work_.size(), opened_in_) {}
+      owed_(work_.size(), opened_in_),
+      discards_(work_.size()) {}
 
 bool MessageBook::Entry::is_done() const {
   return !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
@@ -132,6 +133,9 @@ void MessageBook::finish(
   with_entry(partition, message.id, [=, this](Entries&, auto entry) {
     if (Share& share = entry->second.shares[consumer]; std::exchange(share.is_open, false)) {
       --owed_[consumer][partition];
+      if (discards_[consumer] && !is_answer(status) && entry->second.acceptances > 0) {
+        discarded_ += std::exchange(entry->second.is_discarded, true) ? 0 : 1;
+      }
       work_[consumer]->end(
           clock_ == nullptr ? share.place : begin(consumer, now - entry->second.intended), status);
       if (entry->second.is_done()) {
@@ -167,7 +171,8 @@ void MessageBook::cut(std::size_t partition, const Message& message) {
 }
 
 void MessageBook::lose(Entries& entries, Entries::iterator entry) {
-  lost_ += entry->second.acceptances > 0 && !entry->second.is_done() ? 1 : 0;
+  const Entry& gone = entry->second;
+  lost_ += gone.acceptances > 0 && !gone.is_done() && !gone.is_discarded ? 1 : 0;
   close(entries, entry);
 }
 
@@ -211,6 +216,7 @@ void MessageBook::keep_only(std::size_t partition,
 void MessageBook::restart_statistics(Time now) {
   lost_ = 0;
   unstored_ = 0;
+  discarded_ = 0;
   duplicated_ = 0;
   longest_.restart(static_cast<double>(waiting_));
   lag_.restart(static_cast<double>(oldest(now).count()));

@@ -75,6 +75,14 @@ class MessageBook {
     record_.note([this] { ++unstored_; });
   }
 
+  /// A message that this consumer group gives up goes nowhere, and so is lost.
+  void discard_dead_letters_of(std::size_t consumer) { discards_[consumer] = true; }
+
+  /// A dead letter has not reached its receiver.
+  void lose_dead_letter() {
+    record_.note([this] { ++discarded_; });
+  }
+
   /// The leader of `term` has only the messages `ids`, in ascending order. All others are gone,
   /// unless the broker was paused and another one has led in a later term.
   void keep_only(std::size_t partition, std::uint64_t term, const std::vector<std::uint64_t>& ids);
@@ -82,7 +90,10 @@ class MessageBook {
   void restart_statistics(Time now);
   void restart_peaks(Time now);
 
-  /// Messages that were accepted and are gone.
+  /// Messages that were given up after their last attempt, and that no other queue has got.
+  [[nodiscard]] std::int64_t discarded() const { return discarded_; }
+
+  /// The other messages that were accepted and are gone.
   [[nodiscard]] std::int64_t lost() const { return lost_ + unstored_; }
 
   /// Those of them that never were in the log.
@@ -145,6 +156,7 @@ class MessageBook {
     std::uint32_t bytes = 0;
     std::uint32_t acceptances = 0;  // a publisher may send it several times
     bool is_repeated = false;       // the publisher has sent it again, and both are stored
+    bool is_discarded = false;      // by one of the consumer groups
     std::vector<Share> shares{};
 
     /// Its partition keeps it until all earlier messages are done too.
@@ -174,12 +186,14 @@ class MessageBook {
   std::vector<double> removed_bytes_;            // likewise
   std::vector<double> opened_bytes_;             // likewise
   std::vector<std::vector<std::int64_t>> owed_;  // by consumer and partition
+  std::vector<bool> discards_;                   // by consumer
   std::uint64_t opened_ = 0;
   std::uint64_t closed_ = 0;
   std::int64_t waiting_ = 0;
   std::int64_t bytes_ = 0;
   std::int64_t lost_ = 0;
   std::int64_t unstored_ = 0;
+  std::int64_t discarded_ = 0;
   std::int64_t duplicated_ = 0;
   Peak longest_;
   Peak lag_;

@@ -21,6 +21,11 @@ namespace {
 
 const ComponentRegistration<MessageQueue> registration;
 
+constexpr std::int64_t kLargestFleet = 10'000;
+
+/// A dead letter is lost if its receiver has not answered within this time.
+constexpr Duration kDeadLetterTimeout = 10s;
+
 ClientKeys client_keys_of(const MessageQueue::Options& options) {
   const PublisherKeys publisher = options.publisher.value_or(PublisherKeys{});
   return options.client.value_or(ClientKeys{})
@@ -89,15 +94,14 @@ Profile::Limit workers_limit(const ConsumerKeys& consumer, std::size_t number) {
   return {.name = consumer_resource("workers", number),
           .size = static_cast<double>(consumer.usable_workers()),
           .is_of_instance = false,
-          .use = consumer.idles_in_batches() || consumer.prefetch > 1 ||
-                         (consumer.workers_each && consumer.pending_max)
-                     ? Profile::Use::kUnknown
-                     : Profile::Use::kCall,
+          .use = consumer.idles_in_batches() || consumer.prefetch > 1 ? Profile::Use::kUnknown
+                                                                      : Profile::Use::kCall,
           .key = fmt::format("consumers[{}].{}", number, consumer.key_of_workers()),
-          .is_of_callee = consumer.has_group() || consumer.workers_each,
-          .workers = consumer.has_group()    ? Profile::Workers::kNone
-                     : consumer.workers_each ? Profile::Workers::kOfReplica
-                                             : Profile::Workers::kTotal};
+          .workers = consumer.has_group() || consumer.workers_each ? Profile::Workers::kOfReplica
+                                                                   : Profile::Workers::kTotal,
+          .total_max = consumer.pending_max
+                           ? static_cast<double>(consumer.usable_workers(kLargestFleet))
+                           : 0};
 }
 
 }  // namespace
@@ -194,6 +198,9 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
   delivering_.assign(options.consumers.size(), std::vector<Duration>(layout_.partitions));
   late_batches_.resize(options.consumers.size());
   while (holdups_.size() < options.consumers.size()) {
+    if (!options.consumers[holdups_.size()].dead_letters) {
+      book_.discard_dead_letters_of(holdups_.size());
+    }
     holdups_.emplace_back(holdups_.size());
   }
   for (const auto& one : context.world.regions()) {
@@ -228,7 +235,6 @@ void MessageQueue::add_broker(Region& place, std::size_t zone) {
 }
 
 void MessageQueue::add_region(Region& region) {
-  constexpr std::int64_t kLargestFleet = 10'000;
   InRegion& added = regions_.emplace_back(InRegion{.first = Content::of(first_state(layout_))});
   for (std::size_t index = 0; index < options_.consumers.size(); ++index) {
     const ConsumerKeys& keys = options_.consumers[index];
@@ -239,7 +245,7 @@ void MessageQueue::add_region(Region& region) {
                                        keys.open_max(kLargestFleet),
                                        holdups_[index].workers()));
     if (keys.workers_each) {
-      added.workers.back()->give_each(*keys.workers_each, keys.prefetch);
+      added.workers.back()->give_each(keys.usable_workers(), keys.open_max());
     }
   }
 }
@@ -282,14 +288,24 @@ Directory MessageQueue::seen_from(const Region& region, const Directory& directo
                    {.group = name().substr(0, name().rfind('.') + 1), .region = region.name()});
 }
 
-void MessageQueue::send_dead_letter(Host& from, std::size_t consumer, Request message) const {
+void MessageQueue::send_dead_letter(Host& from, std::size_t consumer, Request message) {
   if (const std::optional<CallReference>& to = options_.consumers[consumer].dead_letters;
       to && directory_) {
     const CallTarget target = seen_from(from.region(), *directory_).resolve(*to);
     message.operation = target.operation;
     message.trace = {};
     message.content = message.content.holds<RequestNumber>() ? Content() : message.content;
-    post(from, *target.component, message);
+    from.tasks().spawn(pass_dead_letter(from, *target.component, std::move(message)));
+  }
+}
+
+Task<void> MessageQueue::pass_dead_letter(Host& from, Component& receiver, Request message) {
+  CountedCall counted(from, receiver, message.operation, message);
+  const Reply reply =
+      co_await Call(from, receiver, message, add_checked(from.kernel().now(), kDeadLetterTimeout));
+  counted.end(reply);
+  if (!is_answer(reply.status)) {
+    book_.lose_dead_letter();
   }
 }
 

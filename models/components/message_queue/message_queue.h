@@ -33,8 +33,8 @@ namespace napkin::components {
 /// A consumer group: gets every message of the queue, and its workers share them.
 struct ConsumerKeys {
   CallReference call;
-  std::int64_t workers = 1;
-  std::optional<std::int64_t> workers_each;  ///< of each instance, instead of `workers`
+  std::int64_t workers = 1;                  ///< It applies only without `workers_each`.
+  std::optional<std::int64_t> workers_each;  ///< of each instance
   bool in_order = true;
   std::int64_t attempts = 1;
   std::optional<CallReference> dead_letters;
@@ -87,7 +87,9 @@ struct ConsumerKeys {
 
   /// True if workers wait for the end of a batch. The longer its backlog, the fewer partitions a
   /// batch has, so the use of the workers does not show their capacity.
-  [[nodiscard]] bool idles_in_batches() const { return group && group->polls() && workers > 1; }
+  [[nodiscard]] bool idles_in_batches() const {
+    return group && group->polls() && all_workers() > 1;
+  }
 
   /// True if a failed message returns only at the end of its timeout.
   [[nodiscard]] bool waits_for_timeout() const { return retry_delay == kNever; }
@@ -174,6 +176,11 @@ class MessageQueue final : public WithMembers<WithClients<>>,
 
     [[nodiscard]] bool uses_raft() const { return by_raft && replicas > 1; }
 
+    /// True if a publisher gets its reply before the replicas have the message.
+    [[nodiscard]] bool acknowledges_early() const {
+      return replicas > 1 && acknowledge != Acknowledge::kAll;
+    }
+
     /// The CPU time to receive or send so many bytes.
     [[nodiscard]] Duration work_for(std::uint64_t bytes) const {
       return Law::to_duration(static_cast<double>(kb_work.count()) * static_cast<double>(bytes) /
@@ -239,7 +246,9 @@ class MessageQueue final : public WithMembers<WithClients<>>,
     std::vector<std::unique_ptr<Member>> list{};
   };
 
-  void send_dead_letter(Host& from, std::size_t consumer, Request message) const;
+  void send_dead_letter(Host& from, std::size_t consumer, Request message);
+  [[nodiscard]] Task<void> pass_dead_letter(Host& from, Component& receiver, Request message);
+  void note_unsafe_messages(Notices& notices) const;
 
   /// The partitions of a consumer that works in order. `state` is that of its workers.
   [[nodiscard]] ResourceState state_of_partitions(std::size_t consumer, ResourceState state) const;

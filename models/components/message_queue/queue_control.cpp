@@ -127,6 +127,9 @@ void QueueControl::record(const Event& event, const QueueState& before) {
   for (std::size_t number = 0; number < after.partitions.size(); ++number) {
     const std::uint32_t old = before.partitions[number].leader;
     const std::uint32_t leader = after.partitions[number].leader;
+    if (event.type == Event::Type::kSilent && leader != old) {
+      order_.losses.fail(static_cast<std::uint32_t>(number), old, region.kernel().now());
+    }
     if (leader != old && leader != kNoBroker && event.type != Event::Type::kHandOver) {
       const bool has_failed = event.type == Event::Type::kSilent;
       gains[leader].push_back(has_failed ? DecisionType::kPromoted : DecisionType::kLeaderMoved);

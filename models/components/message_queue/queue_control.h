@@ -6,6 +6,7 @@
 
 #include "models/common/control/control_host.h"
 #include "models/common/control/membership.h"
+#include "models/components/message_queue/leader_losses.h"
 #include "models/components/message_queue/queue_state.h"
 
 namespace napkin::components {
@@ -25,6 +26,7 @@ struct QueueOrder {
   std::uint64_t entries = 0;  ///< of the log, whose decisions are recorded
   bool is_done = true;        ///< the partitions are on these brokers
   QueueState state{};         ///< the newest one
+  LeaderLosses losses{};      ///< only of leaders that acknowledge a message which they may lose
 };
 
 /// Chooses the leader of each partition of a queue, and moves partitions to other brokers.

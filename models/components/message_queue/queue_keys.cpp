@@ -56,8 +56,8 @@ void declare_crashes(Declaration<MessageQueue::Options>& keys) {
       .otherwise("0s")
       .help(
           "how often messages are flushed to disk; 0s: each message, before it is acknowledged; "
-          "promise of 0s with acknowledge: all: no accepted message is lost, unless a disk is lost "
-          "or retention ends")
+          "promise of 0s with acknowledge: all: a crash loses no accepted message, unless a disk "
+          "is lost")
       .setting()
       .less("", "the disk gets more flushes")
       .more("busy", "a crash may lose more messages")

@@ -153,6 +153,7 @@ void MessageQueue::hand_over(std::size_t member, const MemberList& successors) {
         return std::pair(std::ranges::count(successors, one) == 0, led[brokers_[one].get()]);
       })];
       ++led[&next];
+      order_.losses.hand_over(number);
       broker.raft_of(number).hand_over(next.raft_of(number));
     }
   }
@@ -208,6 +209,7 @@ bool MessageQueue::move_raft_group(std::uint32_t partition) {
     }
   }
   if (leader->number() != state.target.front()) {
+    order_.losses.hand_over(partition);
     raft.hand_over(brokers_[state.target.front()]->raft_of(partition));
     return false;
   }

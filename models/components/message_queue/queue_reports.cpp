@@ -5,8 +5,10 @@
 #include <fmt/format.h>
 
 #include "models/common/control/control_group.h"
+#include "models/common/replication/unsafe_writes.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -122,8 +124,28 @@ void MessageQueue::Broker::mark_kept(std::map<std::uint32_t, bool>& is_kept) con
   }
 }
 
+void MessageQueue::note_unsafe_messages(Notices& notices) const {
+  const std::optional<Time> since = order_.losses.first();
+  if (!since || book_.opened() == 0) {
+    return;
+  }
+  UnsafeWrites writes{.because = "acknowledges messages before its replicas have them",
+                      .remedy = "write acknowledge: all",
+                      .per_second = static_cast<double>(book_.opened()) /
+                                    std::max(to_seconds(kernel().now()), 1e-3),
+                      .since = region().world().calendar().date_of(*since)};
+  if (options_.replicas == 1) {
+    writes.because = "has only one copy of its waiting messages";
+    writes.remedy = options_.acknowledge == Acknowledge::kAll
+                        ? "write brokers: 3 and replicas: 3"
+                        : "write brokers: 3, replicas: 3 and acknowledge: all";
+  }
+  note_unsafe_writes(name(), std::move(writes), notices);
+}
+
 void MessageQueue::report_notices(Notices& notices) const {
   Component::report_notices(notices);
+  note_unsafe_messages(notices);
   if (options_.has_provider) {
     notices.add(NoticeCode::kProvider, name(), control_->assumption());
   }

@@ -147,6 +147,9 @@ void MessageQueue::Broker::lead(Partition& partition, const PartitionState& stat
   if (unfilled_.erase(partition.number) > 0) {
     led_empty_.insert(partition.number);
   }
+  if (queue_.options_.acknowledges_early()) {
+    queue_.order_.losses.lead(partition.number, number_);
+  }
   partition.leader = number_;
   partition.log.lead(state.term);
   track_followers(partition,
@@ -330,6 +333,19 @@ Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
   co_return true;
 }
 
+void MessageQueue::Broker::note_crash_of_leader(const Partition& partition, DiskFate disk) {
+  const Options& options = queue_.options_;
+  const bool keeps_log =
+      disk != DiskFate::kLost && options.acknowledge != Acknowledge::kNone &&
+      (options.flush_every == Duration::zero() ||
+       (options.has_page_cache && host().crash_manner() == CrashManner::kProcessDies));
+  if (!keeps_log && (options.replicas == 1 || options.acknowledges_early())) {
+    queue_.order_.losses.lose_log(host().kernel().now());
+  } else if (options.acknowledges_early()) {
+    queue_.order_.losses.fail(partition.number, number_, host().kernel().now());
+  }
+}
+
 void MessageQueue::Broker::host_crashed(DiskFate disk) {
   has_lost_disk_ = has_lost_disk_ || disk == DiskFate::kLost;
   if (disk == DiskFate::kLost) {
@@ -340,6 +356,9 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
   decisions_ = Content();
   for (auto& [number, partition] : partitions_) {
     const bool was_alone = partition.followers && has_only_copy(partition);
+    if (partition.followers) {
+      note_crash_of_leader(partition, disk);
+    }
     partition.followers.reset();
     partition.version = 0;
     partition.leader = kNoBroker;

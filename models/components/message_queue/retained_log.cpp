@@ -102,8 +102,9 @@ Reading MessageQueue::lost() const {
       }
     }
   }
-  return {book_.lost() + std::ssize(lost) * static_cast<std::int64_t>(
-                                                std::ceil(retained_bytes(0) / kStatedItemBytes))};
+  return {book_.lost() + book_.discarded() +
+          std::ssize(lost) *
+              static_cast<std::int64_t>(std::ceil(retained_bytes(0) / kStatedItemBytes))};
 }
 
 /// Whole copies of partitions move, until the brokers have equally many.

@@ -1,5 +1,7 @@
 #include "sim/component/trials.h"
 
+#include <algorithm>
+
 #include "models/components/message_queue/message_queue.h"
 
 namespace napkin::components {
@@ -12,8 +14,13 @@ std::vector<Tolerance> tolerances_of(const MessageQueue::Options& options) {
   using Acknowledge = MessageQueue::Acknowledge;
   const bool waits = options.acknowledge == Acknowledge::kAll ||
                      (options.acknowledge == Acknowledge::kLeader && options.replicas == 1);
+  const auto never_gives_up = [](const ConsumerKeys& consumer) {
+    constexpr std::int64_t kAttemptsOfTrial = 100;  // more than its faults can use up
+    return consumer.attempts >= kAttemptsOfTrial;
+  };
   const bool keeps_all = waits && options.flush_every == Duration::zero() && !options.retention &&
-                         options.when_full == MessageQueue::WhenFull::kReject;
+                         options.when_full == MessageQueue::WhenFull::kReject &&
+                         std::ranges::all_of(options.consumers, never_gives_up);
   std::vector<std::string> promises{"replica_lag({}, end) < 20"};  // the copies catch up
   if (keeps_all) {
     promises.push_back("lost({}) == 0");

@@ -27,6 +27,23 @@ Client::Setup setup_for_workers(Host& broker, Component& service, ClientKeys key
 
 }  // namespace
 
+void WorkerPlaces::follow(Component& consumer) {
+  auto* const fleet = dynamic_cast<Roster*>(&consumer);
+  if (fleet != nullptr && !roster) {
+    service = &consumer;
+    roster.emplace(*fleet, Duration::zero());
+    listed = std::max<std::int64_t>(static_cast<std::int64_t>(fleet->first_instances()), 1);
+  }
+  all.resize(std::min(listed * workers_of_instance, workers_max));
+}
+
+void WorkerPlaces::resize(Time now) {
+  if (roster && roster->has_news(now)) {
+    listed = std::max<std::int64_t>(std::ranges::count(roster->learn(now), true), 1);
+    all.resize(std::min(listed * workers_of_instance, workers_max));
+  }
+}
+
 void QueueWorker::end_message() {
   if (message_) {
     message_.reset();

@@ -37,26 +37,38 @@ struct WorkerPlaces {
                std::int64_t open_max,
                const Holdup& holdup)
       : all(kernel, std::move(name), {.minimum = workers, .maximum = workers}),
+        workers_max(workers),
         open_max(open_max),
+        has_buffers(open_max > workers),
         holdup(holdup) {}
 
   /// Then the buffers of the instances have the workers, instead of `all`.
-  [[nodiscard]] bool fetch_ahead() const { return open_max > all.maximum(); }
+  [[nodiscard]] bool fetch_ahead() const { return has_buffers; }
 
-  /// Gives each instance so many workers, whatever the number of instances.
-  void give_each(std::int64_t workers, std::int64_t prefetch) {
+  /// Gives each instance so many workers and open messages, whatever the number of instances.
+  void give_each(std::int64_t workers, std::int64_t open) {
     workers_of_instance = workers;
-    open_max_of_instance = workers * (fetch_ahead() ? prefetch : 1);
+    open_max_of_instance = open;
+    has_buffers = open > workers;
   }
 
+  /// For the workers of `give_each` that do not pull: `all` has those of the listed instances of
+  /// `consumer`, or those of one instance if it has no roster.
+  void follow(Component& consumer);
+  /// Takes note of the instances that have come or gone since.
+  void resize(Time now);
+
   Pool all;
-  std::int64_t open_max;  ///< messages that workers who pull may have together
+  std::int64_t workers_max;  ///< of any number of instances
+  std::int64_t open_max;     ///< messages that workers who pull may have together
+  bool has_buffers;
   const Holdup& holdup;
   std::int64_t workers_of_instance = 0;  ///< Of a total, the first instances decide it.
   std::int64_t open_max_of_instance = INT64_MAX;
-  std::int64_t listed = 1;         ///< instances, as the brokers last knew them; at least 1
-  Component* service = nullptr;    ///< null unless the workers pull
-  std::deque<Instance> instances;  ///< empty unless the workers pull
+  std::int64_t listed = 1;           ///< instances, as the brokers last knew them; at least 1
+  Component* service = nullptr;      ///< null unless the workers pull, or follow its roster
+  std::optional<RosterView> roster;  ///< only after `follow`
+  std::deque<Instance> instances;    ///< empty unless the workers pull
   Signal freed;
 };
 

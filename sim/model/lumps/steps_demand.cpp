@@ -7,10 +7,10 @@ namespace napkin {
 namespace {
 
 /// The calls that can be in progress at once, if their keys differ.
-double workers_of(const Profile::Call& call) {
+double workers_of(const Profile::Call& call, const Profile& callee, double instances) {
   double units = call.pool ? call.pool->size : kUnlimited;
   for (const Profile::Limit& limit : call.limits) {
-    units = std::min(units, limit.size);
+    units = std::min(units, limit.size_for(callee, instances));
   }
   return units;
 }
@@ -33,7 +33,7 @@ double narrowest_of(const Profile::Call& call, const Profile& callee) {
   const bool is_by_key = std::ranges::any_of(
       call.limits, [](const Profile::Limit& one) { return one.use == Profile::Use::kCallOfKey; });
   const double pool = !call.pool && callee.caller_pool ? callee.caller_pool->size : kUnlimited;
-  return is_by_key ? 1 : std::min(workers_of(call), pool);
+  return is_by_key ? 1 : std::min(workers_of(call, callee, 1), pool);
 }
 
 double narrowest_of(const Traffic::Operation& operation) {
@@ -66,7 +66,12 @@ void StepsDemands::add_calls(const Profile::Call& call,
   if (call.is_awaited) {
     sum.narrow(inner.narrowest, inner.limited);
     sum.narrow(narrowest_of(call, called.plan.profile), part);
-  } else if (const double units = std::min(workers_of(call), inner.narrowest); units < kUnlimited) {
+    return;
+  }
+  const double instances = system_.traffic().instances(called).times;
+  if (const double units =
+          std::min(workers_of(call, called.plan.profile, instances), inner.narrowest);
+      units < kUnlimited) {
     sum.backlogs[part] +=
         calls * system_.durations().round_trip(callee.region, callee.operation) / 1e9 / units;
   }

@@ -23,6 +23,17 @@ bool has_count(const RunResult& result, const std::string& measure, const std::s
   return count != nullptr && count->value > 0;
 }
 
+/// Nothing unless a queue has given up a message after its last attempt.
+std::optional<Cause> cause_of_dead_letters(const RunResult& result, const std::string& component) {
+  const auto dead = std::ranges::find_if(result.decisions, [&](const ComponentDecision& one) {
+    return one.type == DecisionType::kDeadLetter && one.component == component;
+  });
+  if (dead == result.decisions.end()) {
+    return std::nullopt;
+  }
+  return Cause{.kind = CauseKind::kDecision, .component = component, .decision = *dead};
+}
+
 /// Nothing unless a queue has itself decided to drop messages.
 std::optional<Cause> cause_of_drops(const ScenarioPlan& plan,
                                     const RunResult& result,
@@ -32,7 +43,7 @@ std::optional<Cause> cause_of_drops(const ScenarioPlan& plan,
            (one.type == DecisionType::kDroppedOldest || one.type == DecisionType::kExpiredMessage);
   });
   if (drops == result.decisions.end()) {
-    return std::nullopt;
+    return cause_of_dead_letters(result, component);
   }
   Cause cause{.kind = CauseKind::kDecision, .component = component, .decision = *drops};
   cause.stop.at.component = component;
@@ -127,12 +138,13 @@ Cause cause_of_wrong_answer(const ScenarioPlan& plan, const RunResult& result, c
     if (has_count(result, "lost", component.name) && (was_asked || passes_writes_on)) {
       cause.others.push_back(cause_of_loss(plan, result, component.name));
     }
-    const auto dead = std::ranges::find_if(result.decisions, [&](const ComponentDecision& one) {
-      return one.type == DecisionType::kDeadLetter && one.component == component.name;
-    });
-    if (dead != result.decisions.end()) {
-      cause.others.push_back(
-          {.kind = CauseKind::kDecision, .component = component.name, .decision = *dead});
+    const auto names_them = [&component](const Cause& one) {
+      return one.component == component.name && one.decision &&
+             one.decision->type == DecisionType::kDeadLetter;
+    };
+    if (std::optional<Cause> dead = cause_of_dead_letters(result, component.name);
+        dead && std::ranges::none_of(cause.others, names_them)) {
+      cause.others.push_back(std::move(*dead));
     }
   }
   return cause;

@@ -36,6 +36,7 @@ void WriteObserver::add_holder(const ReportedWrite& write, std::uint32_t node) {
 
 void WriteObserver::acknowledged(const ReportedWrite& write, Time since, Time now) {
   record_.note([=, this] {
+    ++acknowledged_writes_;
     if (kind_ == Kind::kLog) {
       open_[write.coordinator][write.place].is_acknowledged = true;
     } else if (kind_ == Kind::kSiblings) {

@@ -122,6 +122,8 @@ class WriteObserver {
 
   [[nodiscard]] const Reads& reads() const { return reads_; }
 
+  [[nodiscard]] std::int64_t acknowledged_writes() const { return acknowledged_writes_; }
+
   /// Writes with siblings.
   struct SiblingWrites {
     std::int64_t all = 0;
@@ -157,6 +159,7 @@ class WriteObserver {
   LogLedger log_;
   ValueLedger values_;
   SiblingLedger siblings_;
+  std::int64_t acknowledged_writes_ = 0;  // since the start of the run
   Reads reads_;
   SiblingWrites siblings_written_;
   std::vector<std::vector<OpenWrite>> open_;  // of a log: by coordinator and place
