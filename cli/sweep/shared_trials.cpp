@@ -50,8 +50,8 @@ auto fields_of(planning::Outage& one) {
 
 /// These faults never end.
 auto fields_of(Fault& one) {
-  auto& [a, b, c, length, d, e] = one;
-  return std::tie(a, b, c, d, e);
+  auto& [a, b, c, length, d, e, f, g, h] = one;
+  return std::tie(a, b, c, d, e, f, g, h);
 }
 
 auto fields_of(planning::FaultRank& one) {

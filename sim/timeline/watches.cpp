@@ -1,9 +1,9 @@
-// An entry of the timeline gets the doubt `idle_fault` if none of its events acted on anything, in
-// any replication. An event has not acted in these cases:
+// An entry of the timeline is idle if none of its events acted on anything, in any replication; see
+// untested_faults.h. An event has not acted in these cases:
 // - kill, crash, pause: the hosts were already stopped, or had no message in the whole run.
 // - slow: the hosts used no CPU time meanwhile, or their speed stayed at 100%.
 // - slow_link, degrade, partition, isolate: no message used the hosts or the line meanwhile.
-// - step_clock, drift_clock: nothing on the hosts read the clock.
+// - step_clock, drift_clock: nothing on the hosts read the clock, and none belongs to a store.
 // - restart, resume, heal: there was nothing to repair. After an earlier fault, that is only a
 //   note.
 
@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/component/members.h"
 #include "sim/net/region.h"
 
 namespace napkin {
@@ -34,6 +35,13 @@ EventWatch watch_messages(const RunningSystem::Hosts& hosts, const std::string& 
 }
 
 EventWatch watch_clocks(const RunningSystem::Hosts& hosts, const std::string& name) {
+  // The algorithms of a store are all modelled, so one that reads no clock has survived the fault.
+  if (std::ranges::any_of(hosts, [](const Host* host) {
+        const auto* const owner = dynamic_cast<const Component*>(host->owner());
+        return dynamic_cast<const HasMembers*>(owner) != nullptr;
+      })) {
+    return {};
+  }
   return watch_count(
       hosts,
       [](Host& host) { return host.clock().reads(); },
