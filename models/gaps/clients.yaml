@@ -8,3 +8,5 @@ gaps:
     worsens: [outage]
     by: 4x
     effect: breakers and retry budgets on separate devices would hold back far fewer calls
+    name: shared_budget
+    remedy: write users, or the scope component

@@ -65,7 +65,7 @@ only_in_faults: [waitForReady, grpc.keepalive_time_ms, grpc.keepalive_timeout_ms
                  grpc.max_reconnect_backoff_ms]
 harmless:
   - names: [grpc.keepalive_permit_without_calls]
-    why: It does nothing without grpc.keepalive_time_ms, which puts a verdict in doubt.
+    why: It does nothing without grpc.keepalive_time_ms, which is a known gap.
   - names: [grpc.client_idle_timeout_ms]
     why: It closes only a channel without calls, which costs the next call a handshake.
 gaps:

@@ -59,7 +59,7 @@ settings:
 only_in_faults: [keepAlive]
 harmless:
   - names: [keepAliveInitialDelayMillis]
-    why: It does nothing without keepAlive, which puts a verdict in doubt.
+    why: It does nothing without keepAlive, which is a known gap.
   - names: [allowExitOnIdle]
     why: It only lets a process without work exit.
   - names: [ssl]

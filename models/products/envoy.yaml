@@ -222,4 +222,4 @@ not_modelled: [retry_back_off, retry_policy.retry_back_off, retry_budget, slow_s
                enforcing_consecutive_gateway_failure]
 harmless:
   - names: [consecutive_gateway_failure]
-    why: It ejects no host without enforcing_consecutive_gateway_failure, which puts a verdict in doubt.
+    why: It ejects no host without enforcing_consecutive_gateway_failure, which is a known gap.

@@ -368,7 +368,7 @@ harmless:
       retention.
     source: Kafka source, ServerLogConfigs
   - names: [fetch.max.wait.ms]
-    why: A fetch returns as soon as there is a message, unless fetch.min.bytes is raised, which puts a verdict in doubt.
+    why: A fetch returns as soon as there is a message, unless fetch.min.bytes is raised, which is a known gap.
   - names: [auto.create.topics.enable]
     why: The topic exists before the run begins.
   - names: [zookeeper.connection.timeout.ms]

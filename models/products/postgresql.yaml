@@ -213,7 +213,7 @@ harmless:
       them loses a commit or starts a checkpoint.
     source: PostgreSQL manual, WAL Configuration
   - names: [wal_writer_delay]
-    why: It decides how many commits a crash loses with synchronous_commit = off, which puts a verdict in doubt.
+    why: It decides how many commits a crash loses with synchronous_commit = off, which is a known gap.
     source: PostgreSQL manual, Asynchronous Commit
   - names: [archive_mode]
     why: Archiving can only keep a segment of the log for longer.

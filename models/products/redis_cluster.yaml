@@ -282,5 +282,5 @@ harmless:
     why: They pace work in the background, which takes about a millisecond at a time.
     source: redis.conf of Redis 7.0
   - names: [maxmemory-samples]
-    why: It matters only if the store evicts, and a maxmemory-policy that does puts a verdict in doubt.
+    why: It matters only if the store evicts, and a maxmemory-policy that does is a known gap.
 lacks: [statement_timeout]

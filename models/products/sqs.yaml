@@ -161,4 +161,4 @@ harmless:
       A receive returns as soon as it has a message. They change the number of empty receives, which the bill names as
       left out.
   - names: [ContentBasedDeduplication]
-    why: Only a FIFO queue has it, and FifoQueue puts a verdict in doubt.
+    why: Only a FIFO queue has it, and FifoQueue is a known gap.

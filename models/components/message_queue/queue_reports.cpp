@@ -157,12 +157,13 @@ void MessageQueue::report_notices(Notices& notices) const {
   }
   if (layout_.replicas > 1 &&
       std::ranges::any_of(is_kept, [](const auto& one) { return !one.second; })) {
-    notices.add(
+    notices.add_gap(
         NoticeCode::kUnjudged,
         name(),
         worded("All copies of a partition of {queue} have lost their disks; lost({queue}) may be "
                "too low, because it counts the messages only when the partition has a leader again",
-               {{"queue", name()}}));
+               {{"queue", name()}}),
+        {.worsens = {"lost"}, .component = name(), .remedy = "let a broker return"});
   }
   if (unreplicated > 0) {
     notices.add(NoticeCode::kRejections,
