@@ -34,6 +34,7 @@ Risk risk_of_absent(const RandomFault& fault, const RunResult& result) {
                        ? fault.instances[0].part->name
                        : "",
       .seconds = share * to_seconds(result.measured()),
+      .amount = 1e9 * (length + kRecoverySeconds),
       .remedy = "write at instead of mtbf to test one fault"};
   if (share > kShareThatMovesMeans) {
     risk.worsens.emplace_back("mean");
