@@ -14,6 +14,7 @@
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/timeline_rewrite.h"
+#include "sim/measure/assessment.h"
 
 namespace napkin::planning {
 
@@ -178,6 +179,20 @@ std::vector<std::string> assumed_objectives(const RunResult& result) {
   return objectives;
 }
 
+/// Remedies are sought for objectives. So if a checker has found wrong answers that none of them
+/// allows, these are the written ones and one for each such checker; else empty.
+std::vector<std::string> objectives_with_promises(const ScenarioPlan& plan,
+                                                  const RunResult& result) {
+  std::vector<std::string> promises;
+  for (const Finding& finding : assess(result)) {
+    if (finding.kind == FindingKind::kWrongAnswers) {
+      promises.push_back(fmt::format("wrong_answers({}) == 0", finding.subject));
+    }
+  }
+  return promises.empty() ? promises
+                          : joined(collected(plan.expectations, &Expectation::text), promises);
+}
+
 /// The search has tried the advice of a cause itself, so a further run is worth only a short wait.
 bool is_worth_a_run(const CauseTrial& trial, const WhyReport& report) {
   constexpr std::uint64_t kCheapEvents = 500'000;
@@ -252,13 +267,16 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   const std::vector<std::string> longer = report.result.later_run.settings_of_miss;
   const std::vector<std::string> assumed =
       written.plan.claims.empty() ? assumed_objectives(report.result) : std::vector<std::string>();
-  if (!longer.empty() || !assumed.empty()) {
+  const std::vector<std::string> objectives =
+      assumed.empty() && longer.empty() ? objectives_with_promises(written.plan, report.result)
+                                        : assumed;
+  if (!longer.empty() || !objectives.empty()) {
     LoadRequest other = scenario;
     other.settings =
         joined(std::move(other.settings),
-               assumed.empty()
+               objectives.empty()
                    ? longer
-                   : std::vector{fmt::format("expect=[\"{}\"]", fmt::join(assumed, "\", \""))});
+                   : std::vector{fmt::format("expect=[\"{}\"]", fmt::join(objectives, "\", \""))});
     const CompiledScenario variant = runner.load(other);
     RunResult shown = runner.run(variant, kStudyOfCheck.with_effort(kVariantEffort), {});
     report.events_of_facts += shown.events;
