@@ -85,9 +85,8 @@ double seconds_for_objectives(const Traffic& traffic) {
 /// False if a cache or a controller needs the written time to reach its steady state.
 bool starts_in_steady_state(const ScenarioPlan& plan) {
   const Traffic traffic = first_traffic(plan);
-  const auto is_settled = [&plan](const Traffic::Cache& cache) {
-    return cache.profile->hit_ratio || cache.reads == 0 ||
-           (cache.contents && (plan.starts_settled || cache.profile->starts_settled));
+  const auto is_settled = [](const Traffic::Cache& cache) {
+    return cache.reads == 0 || cache.starts_settled();
   };
   const SystemModel model(plan);
   const auto rests = [&](const Control& control) {

@@ -8,6 +8,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/model/first_traffic.h"
+#include "sim/model/steady_caches.h"
 #include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
@@ -42,22 +43,11 @@ Notices cold_start_notices(const RunResult& written,
 std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan, double load) {
   const Traffic traffic = Traffic::at_peak(plan);
   const SystemModel model(plan);
-  std::map<std::string, std::map<std::string, double>> copies;  // these are emptied together
-  for (const Traffic::Cache& cache : traffic.caches()) {
-    if (cache.reads > 0) {
-      copies[model.of(*cache.part).key + cache.name().substr(cache.part->name.size())]
-            [cache.name()] = 1;
-    }
-  }
   std::vector<EmptyCacheLimit> limits;
   const Traffic later = traffic.with_sizes(sizes_after_timeline(model));
-  for (auto& [name, misses] : copies) {
-    // The next cache has only the objects of its usual load.
-    for (const Traffic::Cache& other : traffic.caches()) {
-      if (other.is_known()) {
-        misses.try_emplace(other.name(), other.fetch_share);
-      }
-    }
+  for (const auto& [cache, misses] : emptied_caches(traffic)) {
+    const std::string name =
+        model.of(*cache->part).key + cache->name().substr(cache->part->name.size());
     if (const std::vector<FullResource> full = joined(first_full(traffic.with_misses(misses), 1),
                                                       first_full(later.with_misses(misses), 1));
         !full.empty()) {

@@ -1,4 +1,4 @@
-// Planning begins in the steady state, and a run as it is written. This tells the two apart.
+// Planning begins with settled fleets, and a run as it is written. This tells the two apart.
 #pragma once
 
 #include <optional>

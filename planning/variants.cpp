@@ -114,7 +114,6 @@ CompiledScenario Variants::load_with_peaks(const std::vector<std::string>& setti
            "the settled fleet"});
     }
   }
-  scenario.plan.starts_settled = settles_caches_;
   // A search places the peaks itself, and an experiment chooses its own length.
   std::erase_if(scenario.plan.warnings, [&experiment](const Diagnostic& one) {
     return one.code == NoticeCode::kLoadNotReached || one.code == NoticeCode::kLaterPeak ||

@@ -28,7 +28,7 @@ class Variants {
 
   /// The scenario with further settings. Without objectives, it gets one for each operation: less
   /// than 1% of the requests fail. Peaks of the load beyond its end are moved into it, and
-  /// caches and autoscaled fleets begin settled. Throws ScenarioError.
+  /// autoscaled fleets begin settled. Throws ScenarioError.
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
 
   /// Without these changes of the load and of the start.
@@ -84,9 +84,6 @@ class Variants {
   /// The whole system if the variants are slices of it. Loads are those of the whole system.
   [[nodiscard]] ScenarioPlan whole_plan(const std::vector<std::string>& settings = {}) const;
 
-  /// From now on, caches begin as the scenario says, as they do in a load test.
-  void keep_written_caches(bool keeps = true) { settles_caches_ = !keeps; }
-
   /// True if the objectives are those of the scenario.
   [[nodiscard]] bool has_own_objectives() const { return own_objectives_; }
 
@@ -108,7 +105,6 @@ class Variants {
   Duration written_duration_{0};
   bool own_objectives_ = true;
   bool moves_peaks_ = false;
-  bool settles_caches_ = true;
 };
 
 }  // namespace napkin::planning

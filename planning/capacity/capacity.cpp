@@ -292,7 +292,7 @@ std::vector<std::string> scaled_jobs(const ScenarioPlan& written, const Scenario
 }
 
 /// Adds the parts, the steady state and the empty caches at the load of the answer.
-void describe_chosen_load(const Trials& trials, CapacityReport& report) {
+void describe_chosen_load(Trials& trials, CapacityReport& report) {
   const std::optional<double> most = report.load();
   const Confirmation* const run = report.confirmation();
   // A confirmation that has refuted the trials knows more than they do.
@@ -306,7 +306,7 @@ void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   }
   const LoadParameter& load = report.answer.parameter;
   const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
-  report.settled = settled_settings(plan);
+  report.settled = settled_sizes(plan);
   report.scaled_jobs = scaled_jobs(trials.whole_plan(), plan);
   if (load.unit() == unit_of(QuantityKind::kRatio) && has_curve_of_load(plan)) {
     const Traffic peak = Traffic::at_peak(plan);
@@ -318,6 +318,8 @@ void describe_chosen_load(const Trials& trials, CapacityReport& report) {
   const double usual = requests_of_users(trials.whole_plan()) / load.value();
   if (std::abs(requests_of_users(plan) / *most - usual) < 0.05 * usual) {
     report.empty_caches = empty_cache_limits(plan, *most);
+    trials.replace_notices(trials.notices().only(  // these limits say more
+        [](const Notice& one) { return one.code != NoticeCode::kEmptyCache; }));
   }
 }
 
@@ -380,7 +382,6 @@ CapacityReport find_capacity(Trials& trials,
 }
 
 Capacity load_test_capacity(Trials& trials, const std::string& parameter) {
-  trials.keep_written_caches();
   CapacityAnswer answer{find_parameter(trials, parameter), {}, {}};
   trials.until_stopped([&] {
     search_capacity(

@@ -187,7 +187,7 @@ SurvivalReport find_survival(Trials& trials,
   SurvivalReport report{.question = question,
                         .failure_time = time_of_failure(scenario.plan),
                         .slice = trials.slice(),
-                        .settled = settled_settings(trials.whole_plan(load))};
+                        .settled = settled_sizes(trials.whole_plan(load))};
   trials.until_stopped([&] {
     FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
     report.failure_time = faults.failure_time();

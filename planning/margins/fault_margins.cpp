@@ -68,7 +68,7 @@ void add_proof(const Trials& trials,
         Law::to_duration(round_to_digits(1.25 * static_cast<double>(margin.collapses->count()), 2));
     const ScenarioPlan plan = trials.whole_plan(settings);
     const Time start = std::chrono::ceil<std::chrono::seconds>(plan.keys.run.warm_up.length) + 3s;
-    margin.settings = joined(settled_settings(plan), {disturbance.timeline(start).text()});
+    margin.settings = joined(settled_sizes(plan), {disturbance.timeline(start).text()});
     margin.shown_after = std::chrono::ceil<std::chrono::seconds>(
         std::max<Duration>(start + disturbance.length + 60s, plan.keys.run.duration));
   }

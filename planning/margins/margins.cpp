@@ -204,7 +204,6 @@ MarginReport find_margins(Trials& trials, const std::string& target) {
   diagnostics.throw_if_any();
   MarginReport report{.settled = settled_sizes(trials.whole_plan(settings)),
                       .has_own_objectives = trials.has_own_objectives()};
-  trials.keep_written_caches();
   EdgeTrials edges(trials, settings);
   std::optional<Notices> of_written;
   trials.until_stopped([&] {
@@ -225,7 +224,6 @@ MarginReport find_margins(Trials& trials, const std::string& target) {
     search.add_all_cpu_times();
     search.confirm_nearest();
     if (holds) {
-      trials.keep_written_caches(false);
       add_fault_margins(trials, settings, *written.run, report.faults);
     }
   });

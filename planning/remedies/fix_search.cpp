@@ -96,13 +96,13 @@ class FixSearch {
 
   void note_cold_start(const Examination& settled) {
     constexpr double kCheapEvents = 32e6;
-    const Settings settings = settled_settings(written_.plan);
+    const Settings settings = settled_sizes(written_.plan);
     if (settings.empty() || events_of_run(written_.plan) > kCheapEvents) {
       return;
     }
     const RunResult written = trials_.run(written_);
     Notices notices = cold_start_notices(written, *settled.run, settings);
-    // Objects that a cache has loaded together also expire together, perhaps after the run.
+    // The written fleet may miss an objective only after the run.
     if (notices.all.empty() &&
         !std::ranges::all_of(written.slow_processes, &SlowProcess::is_likely_harmless)) {
       CompiledScenario cold = written_;
@@ -423,7 +423,7 @@ FixReport find_fixes(Trials& trials,
                one.changes.size() == 1 ? one.changes.front().candidate.path : "");
   }
   report.rate = requests_of_users(trials.whole_plan(duty.usual));
-  report.settled = settled_settings(trials.whole_plan(joined(
+  report.settled = settled_sizes(trials.whole_plan(joined(
       duty.settings,
       report.advice.remedies.empty() ? Settings() : report.advice.remedies.front().settings())));
   report.stop_reason = trials.stop_reason();

@@ -11,6 +11,7 @@
 #include "sim/compile/part_reader.h"
 #include "sim/compile/places.h"
 #include "sim/compile/plan_checks.h"
+#include "sim/compile/store_checks.h"
 #include "sim/model/forecast.h"
 #include "sim/scenario/product.h"
 #include "sim/scenario/workload_figures.h"
@@ -122,6 +123,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
     check_planning(plan, diagnostics);
     state_sizes(plan);
     check_loads(plan, diagnostics);
+    check_empty_stores(plan, diagnostics);
   }
   if (plan.keys.run.warm_up.length >= plan.keys.run.duration && diagnostics.empty()) {
     diagnostics.error(plan.root.at("run"),

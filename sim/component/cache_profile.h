@@ -43,11 +43,14 @@ struct CacheProfile {
   bool renews_early = false;
   double write_back_seconds = 0;  ///< the puts of a key in this time become one write to the store
   std::optional<double> hit_ratio{};  ///< if the scenario states it
-  bool starts_settled = false;
-  double first_objects = 0;   ///< otherwise it starts with the keys below this number
+  bool evicts = true;                 ///< otherwise it refuses puts when it is full
+  bool starts_settled = true;         ///< if its steady state can be calculated
+  double first_objects = 0;           ///< otherwise it starts with the keys below this number
   bool serves_stale = false;  ///< an expired object answers the reads until the new one is there
   double lease_seconds =
       0;  ///< for which the reads of a key wait for a caller that fails to put it
+
+  [[nodiscard]] bool starts_empty() const { return !starts_settled && first_objects == 0; }
 };
 
 /// The contents of a cache after a long time at one load.

@@ -62,7 +62,7 @@ std::vector<std::string> settled_settings(const ScenarioPlan& plan) {
   const SystemModel model(plan);
   for (const Traffic::Cache& cache : traffic.caches()) {
     const CacheProfile& own = *cache.profile;
-    if (cache.contents && !own.starts_settled && !own.hit_ratio) {
+    if (cache.contents && !own.starts_settled) {
       add_once(settings,
                model.of(*cache.part).key + (own.name.empty() ? "" : ".holds." + own.name) +
                    ".warm=settled");

@@ -12,7 +12,7 @@ namespace napkin {
 /// needs. A real fleet has followed its load for hours.
 [[nodiscard]] std::vector<std::string> settled_sizes(const ScenarioPlan& plan);
 
-/// These, and the overrides that settle the caches. With them, a run begins as a plan does.
+/// These, and the overrides that settle the caches for which the scenario writes another start.
 [[nodiscard]] std::vector<std::string> settled_settings(const ScenarioPlan& plan);
 
 }  // namespace napkin

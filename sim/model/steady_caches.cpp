@@ -1,6 +1,7 @@
 #include "sim/model/steady_caches.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "sim/base/ranges.h"
 #include "sim/model/cache_model.h"
@@ -21,6 +22,10 @@ struct CacheUse {
   bool has_uncounted_puts = false;
   bool has_uncounted_deletes = false;
   bool has_telling_values = false;  ///< they decide the further steps
+  bool is_checked = false;
+  /// By band, the share of the keys that it cannot keep, because its store lacks them.
+  std::optional<std::vector<double>> lacking{};
+  bool may_gain_rows = false;  ///< writes may add these keys to the store
   double default_reads = 0;
   double user_reads = 0;
   std::set<std::size_t> origins{};  ///< of all its requests
@@ -92,14 +97,85 @@ std::vector<double> stores_of(const KeyMix& keys, double per_second, const Traff
   return stores;
 }
 
-/// True if a condition or a loop may depend on the reply to this call.
-bool steers(const Profile::Operation& operation, const Profile::Call& call) {
-  return !call.reply_name.empty() &&
-         (operation.may_do_more || operation.may_do_less ||
-          std::ranges::any_of(operation.calls, [&call](const Profile::Call& other) {
-            return (other.times == 0 && other.chance.times == 0 && !other.chance.is_rare) ||
-                   other.key.find(call.reply_name) != std::string::npos;
-          }));
+/// True if a condition or a loop may depend on the reply with this name.
+bool steers(const Profile::Operation& operation, const std::string& reply) {
+  const auto is_open = [](const auto& one) {
+    return one.times == 0 && one.chance.times == 0 && !one.chance.is_rare;
+  };
+  return operation.may_do_more || operation.may_do_less ||
+         std::ranges::any_of(operation.works, is_open) ||
+         std::ranges::any_of(operation.delays, is_open) ||
+         std::ranges::any_of(operation.calls, [&](const Profile::Call& other) {
+           return is_open(other) || other.key.contains(reply);
+         });
+}
+
+/// True if the steps of `caller` may depend on the value in the reply to this call, or those of an
+/// operation to which it passes the value on.
+bool has_telling_reply(const Traffic& traffic,
+                       const Traffic::Operation& caller,
+                       const Profile::Call& call,
+                       int depth = 0) {
+  constexpr int kCallersMax = 4;
+  const std::string& reply = call.reply_name;
+  if (!reply.empty() && steers(*caller.profile, reply)) {
+    return true;
+  }
+  if (depth == kCallersMax || (reply.empty() && !caller.profile->forwards_reply)) {
+    return false;
+  }
+  return std::ranges::any_of(traffic.operations(), [&](const Traffic::Operation& above) {
+    return std::ranges::any_of(above.callees, [&](const Traffic::Callee& callee) {
+      return callee.operation == traffic.index_of(caller) &&
+             has_telling_reply(traffic, above, above.profile->calls[callee.call], depth + 1);
+    });
+  });
+}
+
+/// By operation: true if it is on the way of a reply that a checker compares with the writes.
+std::vector<bool> checked_operations(const Traffic& traffic) {
+  const ScenarioPlan& plan = traffic.plan();
+  std::vector<std::size_t> firsts;
+  for (const ScenarioPlan::Part& checker : plan.parts) {
+    for (const CallReference& read : checker.plan.profile.checked_reads) {
+      for (const Traffic::Source& source : traffic.sources()) {
+        const Profile& users = source.part->plan.profile;
+        const auto number = static_cast<std::size_t>(source.profile - users.sources.data());
+        if (number < users.measured.size() && users.measured[number] == read.operation) {
+          firsts.push_back(source.callee);
+        }
+      }
+    }
+  }
+  return firsts.empty() ? std::vector<bool>(traffic.operations().size())
+                        : traffic.reached_from(firsts);
+}
+
+/// The read of a store that nothing writes, if `operation` succeeds only for the keys that this
+/// read finds; else null.
+const Traffic::Operation* needed_read(const Traffic& traffic,
+                                      const Traffic::Operation& operation,
+                                      int depth = 0) {
+  constexpr int kCalleesMax = 4;
+  if (operation.profile->rows) {
+    const auto writes = [](const Traffic::Operation& one) {
+      return !one.profile->rows && (one.requests > 0 || one.bound.may_be_more);
+    };
+    return std::ranges::any_of(traffic.operations_of(*operation.part), writes) ? nullptr
+                                                                               : &operation;
+  }
+  for (const Traffic::Callee& callee : operation.callees) {
+    const Profile::Call& call = operation.profile->calls[callee.call];
+    const bool is_needed = operation.profile->forwards_reply ||
+                           (call.needs_row && call.passes_key && call.chance.times >= 1);
+    if (const Traffic::Operation* const read =
+            is_needed && depth < kCalleesMax
+                ? needed_read(traffic, traffic.operations()[callee.operation], depth + 1)
+                : nullptr) {
+      return read;
+    }
+  }
+  return nullptr;
 }
 
 class CacheBalancer {
@@ -110,6 +186,7 @@ class CacheBalancer {
         bands_(traffic.key_space().bands()),
         durations_(traffic, Durations::Unknown::kNever),
         mix_(traffic),
+        checked_(checked_operations(traffic)),
         uses_(traffic.caches().size(), {std::vector<BandDemand>(bands_.size() + 1)}) {
     for (const Traffic::Source& source : traffic.sources()) {
       const Traffic::Operation& called = traffic.operations()[source.callee];
@@ -117,6 +194,7 @@ class CacheBalancer {
         const std::string& name = called.profile->name;
         use_of(*cache).add_requests(
             name, flows.keys(source), source.per_second, {.may_be_more = source.per_second <= 0});
+        use_of(*cache).is_checked = use_of(*cache).is_checked || checked_[source.callee];
         if (name == "put") {
           use_of(*cache).stored.add(source.profile->bytes,
                                     stores_of(flows.keys(source), source.per_second, nullptr));
@@ -213,8 +291,10 @@ class CacheBalancer {
       }
       use.has_unknown_sizes = use.has_unknown_sizes || (call.has_unknown_bytes && per_second > 0);
     }
-    use.has_telling_values =
-        use.has_telling_values || (name == "get" && steers(*caller.profile, call));
+    if (name == "get") {
+      use.has_telling_values = use.has_telling_values || has_telling_reply(traffic_, caller, call);
+      use.is_checked = use.is_checked || checked_[traffic_.index_of(caller)];
+    }
   }
 
   /// A call after a miss.
@@ -238,7 +318,19 @@ class CacheBalancer {
     }
     if (cache.profile->reads_through) {
       use.add(&BandDemand::fills, keys, per_second);
-      lacking_[&cache] = cache.profile->missing_seconds > 0 ? std::nullopt : flows_.lacking(called);
+      use.lacking = cache.profile->missing_seconds > 0 ? std::nullopt : flows_.lacking(called);
+      use.may_gain_rows = use.lacking.has_value();
+    }
+    const bool needs_row = cache.profile->reads_through
+                               ? cache.profile->missing_seconds == 0
+                               : call.needs_row && call.key == call.chance.after.back().key;
+    if (const auto* const read =
+            needs_row && !use.lacking ? needed_read(traffic_, called) : nullptr) {
+      constexpr double kFew = 0.01;
+      const std::vector<double> absent = flows_.lacking(*read).value();
+      if (std::inner_product(absent.begin(), absent.end(), keys.shares.begin(), 0.0) > kFew) {
+        use.lacking = absent;
+      }
     }
   }
 
@@ -288,15 +380,18 @@ class CacheBalancer {
     return use.user_reads > kNearlyAll * use.all.reads && share > 0 ? std::min(share, 1.0) : 1;
   }
 
-  /// A cache that reads through cannot keep what its store lacks, so only the other keys count.
-  [[nodiscard]] CacheBalance balance_of(Traffic::Cache& cache, CacheDemand demand, double covered) {
-    const auto& absent = lacking_[traffic_.find_cache(*cache.part, cache.profile->name)];
+  /// A cache cannot keep what its store lacks, so only the other keys count.
+  [[nodiscard]] CacheBalance balance_of(const CacheUse& use,
+                                        Traffic::Cache& cache,
+                                        CacheDemand demand) const {
+    const std::optional<std::vector<double>>& absent = use.lacking;
+    const double covered = coverage(use);
     std::vector<KeyBand> bands = bands_;
     std::vector<double> found(bands.size(), 1);
     for (std::size_t band = 0; absent && band < bands.size(); ++band) {
       BandDemand& own = demand.bands[band];
       const double share = found[band] = own.writes > 0 ? 1 : 1 - (*absent)[band];
-      cache.bound |= {.may_be_less = share < 1 && own.reads > 0};  // writes may add these rows
+      cache.bound |= {.may_be_less = use.may_gain_rows && share < 1 && own.reads > 0};
       bands[band].keys = std::max(share * bands[band].keys, 1.0);
       own = {share * own.reads, share * own.fills, own.writes, share * own.deletes};
     }
@@ -329,7 +424,7 @@ class CacheBalancer {
             use.bands[band].fills + use.bands[band].writes > 0 ? sizes.mean_in(band) : 1);
       }
     }
-    CacheBalance balance = balance_of(cache, demand, coverage(use));
+    CacheBalance balance = balance_of(use, cache, demand);
     // If nothing stores or removes objects, those of the start stay.
     const bool is_static =
         use.all.fills + use.all.writes + use.all.deletes == 0 && profile.rules.ttl_seconds == 0;
@@ -355,13 +450,16 @@ class CacheBalancer {
     cache.bound.may_be_more = has_unknown_contents || profile.renews_early ||
                               (cache.is_full && use.bands.back().writes > 0.01 * use.all.writes);
     cache.has_exact_reads = use.reads_bound.is_exact();
-    if (use.has_telling_values) {
-      cache.obstacle = Obstacle::kValues;
-    } else if (use.has_unknown_sizes) {
-      cache.obstacle = Obstacle::kSizes;
-    } else if (has_unknown_contents) {
-      cache.obstacle = Obstacle::kPolicy;
-    } else if (!is_static) {
+    // The first objects take their room until they are used, and a cache that does not evict would
+    // refuse new ones meanwhile.
+    const bool may_refuse = !profile.evicts && 2 * balance.contents.objects > room;
+    cache.obstacle = use.has_telling_values                      ? Obstacle::kValues
+                     : use.is_checked                            ? Obstacle::kChecked
+                     : use.has_unknown_sizes                     ? Obstacle::kSizes
+                     : has_unknown_contents || may_refuse        ? Obstacle::kPolicy
+                     : cache.part->plan.profile.starts_on_demand ? Obstacle::kStarts
+                                                                 : Obstacle::kNone;
+    if (cache.obstacle == Obstacle::kNone && !is_static) {
       balance.contents.name = profile.name;
       balance.contents.objects /= shards;
       balance.contents.object_bytes =
@@ -378,8 +476,8 @@ class CacheBalancer {
   const std::vector<KeyBand>& bands_;
   Durations durations_;
   RequestMix mix_;
-  std::vector<CacheUse> uses_;                                                   // by cache
-  std::map<const Traffic::Cache*, std::optional<std::vector<double>>> lacking_;  // never iterated
+  std::vector<bool> checked_;   // by operation
+  std::vector<CacheUse> uses_;  // by cache
 };
 
 }  // namespace
@@ -388,6 +486,29 @@ std::vector<Traffic::Cache> balanced_caches(const Traffic& traffic, const KeyFlo
   CacheBalancer balancer(traffic, flows);
   return collected(traffic.caches(),
                    [&balancer](const Traffic::Cache& one) { return balancer.balanced(one); });
+}
+
+std::vector<EmptiedCache> emptied_caches(const Traffic& traffic) {
+  std::vector<EmptiedCache> all;
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    if (cache.reads <= 0) {
+      continue;
+    }
+    const auto copy = std::ranges::find_if(all, [&cache](const EmptiedCache& one) {
+      return one.cache->part->path == cache.part->path &&
+             one.cache->profile->name == cache.profile->name;
+    });
+    (copy == all.end() ? all.emplace_back(&cache) : *copy).misses[cache.name()] = 1;
+  }
+  // The next cache has only the objects of its usual load.
+  for (EmptiedCache& one : all) {
+    for (const Traffic::Cache& other : traffic.caches()) {
+      if (other.is_known()) {
+        one.misses.try_emplace(other.name(), other.fetch_share);
+      }
+    }
+  }
+  return all;
 }
 
 }  // namespace napkin

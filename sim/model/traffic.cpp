@@ -230,6 +230,17 @@ std::span<const Traffic::Operation> Traffic::operations_of(const ScenarioPlan::P
   return std::span(operations_).subspan(first_[number], part.plan.profile.operations.size());
 }
 
+std::vector<bool> Traffic::reached_from(const std::vector<std::size_t>& firsts) const {
+  const auto successors = collected(
+      operations_, [](const Operation& one) { return collected(one.callees, &Callee::operation); });
+  std::vector<bool> is_seen(operations_.size());
+  std::vector<std::size_t> order;
+  for (const std::size_t first : firsts) {
+    add_depth_first(successors, first, is_seen, order);
+  }
+  return is_seen;
+}
+
 /// The operations that requests from users reach, directly or through other operations.
 std::vector<std::size_t> Traffic::reached() const {
   std::vector<bool> is_known(operations_.size());

@@ -85,6 +85,8 @@ class Traffic {
       kValues,   ///< those of its objects, on which steps depend; its misses are known
       kSizes,    ///< likewise
       kPolicy,   ///< which objects it keeps when it is full
+      kChecked,  ///< its values, which a checker compares with the writes of the run
+      kStarts,   ///< how long the instances that hold it live
     };
 
     const ScenarioPlan::Part* part = nullptr;
@@ -112,6 +114,8 @@ class Traffic {
     [[nodiscard]] std::string common_name(const ScenarioPlan& plan) const;
 
     [[nodiscard]] bool is_known() const { return !fetches.empty(); }
+
+    [[nodiscard]] bool starts_settled() const { return contents && profile->starts_settled; }
 
     /// Gives all keys this share of misses.
     void miss_evenly(double share, std::size_t bands);
@@ -173,6 +177,10 @@ class Traffic {
 
   /// Those of one component.
   [[nodiscard]] std::span<const Operation> operations_of(const ScenarioPlan::Part& part) const;
+
+  /// By operation: true for those with these indices, and for all that they may call, however
+  /// rarely.
+  [[nodiscard]] std::vector<bool> reached_from(const std::vector<std::size_t>& firsts) const;
 
   /// False if requests cause more and more others. Then some operations have kEndless requests.
   [[nodiscard]] bool is_finite() const { return is_finite_; }

@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/first_traffic.h"
+#include "sim/run/empty_caches.h"
 #include "sim/run/few_misses.h"
 
 namespace napkin {
@@ -17,16 +18,14 @@ namespace {
 
 using reports::hit_percent;
 
-bool starts_settled(const ScenarioPlan& plan, const CacheProfile& cache) {
-  return plan.starts_settled || cache.starts_settled || cache.hit_ratio;
-}
-
 std::string obstacle_text(Traffic::Cache::Obstacle obstacle) {
   using Obstacle = Traffic::Cache::Obstacle;
   return obstacle == Obstacle::kKeys      ? "a formula or a file gives its keys"
          : obstacle == Obstacle::kValues  ? "steps depend on its values"
          : obstacle == Obstacle::kSizes   ? "a formula gives the sizes of its objects"
          : obstacle == Obstacle::kPolicy  ? "only a run shows what its policy keeps"
+         : obstacle == Obstacle::kChecked ? "a checker expects only values that the run has written"
+         : obstacle == Obstacle::kStarts  ? "its instances start on demand"
          : obstacle == Obstacle::kDevices ? "each user has one"
                                           : "only a run shows its requests";
 }
@@ -116,6 +115,7 @@ class CacheAudit {
         note_few_misses(traffic_, cache, *fill->second, result_);
       }
     }
+    note_empty_caches(traffic_, result_);
   }
 
  private:
@@ -154,7 +154,6 @@ class CacheAudit {
     constexpr double kGrowthMin = 0.25;  // of the misses
     const std::string name = cache.common_name(plan_);
     const std::string hits = hit_percent(1 - fill.miss_share);
-    const bool is_asked = starts_settled(plan_, *cache.profile);
     const bool misses_more = exceeds(fill.miss_share, cache.miss_share, fill);
     // An overloaded store fills a cache only slowly.
     const bool grows = fill.growth_share > (result_.overloads.empty() ? kGrowthMin : 0) *
@@ -178,17 +177,20 @@ class CacheAudit {
               hits));
     } else if (cache.profile->hit_ratio) {
       note_unexpired(cache);
-    } else if (is_asked && cache.contents) {
+    } else if (cache.starts_settled()) {
       return;
-    } else if (is_asked && misses_more && grows &&
+    } else if (cache.profile->starts_settled && misses_more && grows &&
                cache.obstacle != Traffic::Cache::Obstacle::kNone) {
-      add(NoticeCode::kUnsettledCache,
-          cache,
+      const Notice notice{
+          NoticeCode::kUnsettledCache,
+          name,
           fmt::format("{} cannot start settled, because {}. It is still filling, at {} hits; a "
                       "longer run.warm_up fills it",
                       name,
                       obstacle_text(cache.obstacle),
-                      hits));
+                      hits)};
+      add(notice.code, cache, notice.text);
+      withhold_misses_while_filling(traffic_, cache, notice, result_);
     } else if (misses_more && grows) {
       add(NoticeCode::kFillingCache, cache, filling_text(cache, hits));
     }
@@ -215,8 +217,8 @@ class CacheAudit {
       result_.notices.add_gap(
           name,
           worded("{cache} keeps its stated hit_ratio during the fault, although objects that "
-                 "cannot be read again expire; to test that, give the users a key, and write "
-                 "warm: settled instead",
+                 "cannot be read again expire; to test that, remove hit_ratio, and give the "
+                 "users a key",
                  {{"cache", name}}),
           {.worsens = {std::string(Risk::kOutage)},
            .effect = fmt::format(
@@ -281,18 +283,19 @@ class CacheAudit {
 
 void settle_first_caches(const ScenarioPlan& plan,
                          const std::vector<std::unique_ptr<Component>>& components) {
-  const bool is_needed = std::ranges::any_of(plan.parts, [&plan](const ScenarioPlan::Part& part) {
-    return std::ranges::any_of(part.plan.profile.caches,
-                               [&plan](const auto& one) { return starts_settled(plan, *one); });
+  const bool is_needed = std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
+    return std::ranges::any_of(part.plan.profile.caches, [](const auto& one) {
+      return one->starts_settled || one->hit_ratio.has_value();
+    });
   });
   if (!is_needed) {
     return;
   }
   const Traffic traffic = first_traffic(plan);
   for (const Traffic::Cache& cache : traffic.caches()) {
-    if (cache.contents && starts_settled(plan, *cache.profile)) {
+    if (cache.starts_settled() || (cache.contents && cache.profile->hit_ratio)) {
       components[static_cast<std::size_t>(cache.part - plan.parts.data())]->settle(
-          cache.profile->hit_ratio && is_standby(traffic, cache)
+          cache.profile->hit_ratio && (cache.profile->starts_empty() || is_standby(traffic, cache))
               ? std::make_shared<SettledCache>(SettledCache{.object_bytes = cache.object_bytes})
               : cache.contents);
     }
@@ -316,7 +319,7 @@ void add_cache_phases(const ScenarioPlan& plan, const RunResult& result, SlowPro
     const CacheFill* const fill =
         owner == nullptr ? nullptr : find_in(owner->caches, cache.name(), &CacheFill::name);
     if (fill != nullptr && fill->reads >= kCacheReadsMin && !profile.hit_ratio &&
-        !(starts_settled(plan, profile) && cache.contents)) {
+        !cache.starts_settled()) {
       add_fading(cache, *fill, result, {.subject = writes.subject}, all);
     }
   }

@@ -15,7 +15,8 @@ void settle_first_caches(const ScenarioPlan& plan,
                          const std::vector<std::unique_ptr<Component>>& components);
 
 /// Adds the notices on caches that are far from their steady state, and on misses that overload a
-/// component. Requires: the result has its bottleneck.
+/// component or could do so. A miss while a cache fills that could not start settled becomes
+/// inconclusive. Requires: the result has its bottleneck.
 void note_cache_states(const ScenarioPlan& plan, RunResult& result);
 
 /// Adds the caches that will lose hits, and those that have not yet written back to their stores.

@@ -71,8 +71,6 @@ struct ScenarioPlan {
   Time skips_copies_before{0};
   /// From this time on, the curves of the load keep their values.
   Time load_stays_from = kTimeMax;
-  /// All caches begin in their steady state, whatever their keys say.
-  bool starts_settled = false;
   /// A fault may hit a zone or a region without servers. That is so if a command chooses the
   /// faults; in a user's timeline, such a fault is a mistake.
   bool allows_empty_places = false;

@@ -7,6 +7,7 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/component/cache_profile.h"
 #include "sim/model/system_model.h"
 #include "sim/random/math.h"
 #include "teaching/questions/design_rules.h"
@@ -98,6 +99,25 @@ void crowd_ranges(const SystemModel& model,
   }
 }
 
+/// A round begins with empty stores, so a warm cache would have objects that no user wrote.
+void empty_the_caches(const ScenarioPlan& design, std::vector<KeyChange>& changes) {
+  if (std::ranges::all_of(design.parts,
+                          [](const auto& one) { return one.plan.profile.caches.empty(); })) {
+    return;
+  }
+  const SystemModel model(design);
+  for (const ComponentModel& component : model.components()) {
+    for (const auto& cache : component.profile().caches) {
+      const std::string key =
+          component.key + (cache->name.empty() ? "" : ".holds." + cache->name) + ".warm";
+      if (cache->starts_settled && !cache->hit_ratio &&
+          find_in(changes, key, &KeyChange::path) == nullptr) {
+        changes.push_back({key, "empty"});
+      }
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<KeyChange> changes_for_round(const ScenarioPlan& design, const RoundRequest& request) {
@@ -105,6 +125,7 @@ std::vector<KeyChange> changes_for_round(const ScenarioPlan& design, const Round
   const Round& round = question.rounds.at(request.round).second;
   std::vector<KeyChange> changes =
       collected(request.cold_caches, [](const std::string& ttl) { return KeyChange{ttl, "1us"}; });
+  empty_the_caches(design, changes);
   const bool is_small = question.real && !request.is_for_bill && !round.times;
   if (!is_small && request.away.empty()) {
     return joined(std::move(changes), request.changes);

@@ -87,8 +87,11 @@ void declare(Declaration<HeldCacheKeys>& keys) {
       "A cache in the memory of each replica, or on the device of each user; hit_ratio(web.near) "
       "measures the cache near of web");
   keys.include(&HeldCacheKeys::memory);
-  keys.choice<bool>("warm", &HeldCacheKeys::starts_settled, {{"settled", true}})
-      .help("in a service: it starts with the objects of its steady state; default: it is empty")
+  keys.choice<bool>("warm", &HeldCacheKeys::starts_settled, {{"settled", true}, {"empty", false}})
+      .otherwise("settled")
+      .help(
+          "objects at the start: settled gives those of its steady state, and empty is a cold "
+          "start; a cache on a device always starts empty")
       .design();
   keys.object("behind", &HeldCacheKeys::behind)
       .help("on a miss, the holder reads this component and keeps the value");
@@ -129,7 +132,7 @@ std::shared_ptr<const CacheProfile> cache_profile_of(const HeldCacheKeys& keys) 
   const auto profile = std::make_shared<CacheProfile>(cache_profile_of(keys.memory));
   profile->reads_through = keys.behind.has_value();
   profile->rules.merges_misses = keys.lease.has_value();
-  profile->starts_settled = keys.starts_settled.value_or(false);
+  profile->starts_settled = keys.starts_settled;
   return profile;
 }
 

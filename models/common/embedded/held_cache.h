@@ -14,7 +14,7 @@ struct HeldCacheKeys {
   CacheMemoryKeys memory;
   std::optional<BehindKeys> behind;  ///< its holder reads this component on a miss
   std::optional<Duration> lease;
-  std::optional<bool> starts_settled;
+  bool starts_settled = true;
 };
 
 void declare(Declaration<HeldCacheKeys>& keys);

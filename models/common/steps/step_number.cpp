@@ -68,7 +68,9 @@ StepNumber::StepNumber(const Formula& formula,
   kind_ = formula_->kind();
   lone_ = formula_->lone_name().has_value();
   for (const StepSlot& slot : slots_) {
-    if (slot.place == StepSlot::Place::kReply && !(lone_ && accepts == Accepts::kList)) {
+    const bool is_last_value = slot.place == StepSlot::Place::kReplyValue && slot.index == 0;
+    if (is_last_value ||
+        (slot.place == StepSlot::Place::kReply && !(lone_ && accepts == Accepts::kList))) {
       scope.note_number_use({slot.index, node});
     }
   }

@@ -155,8 +155,13 @@ void add_operations(const OnKeys& on,
   const auto ignore = [](const Node&, const std::string&, const std::string&) {};
   for (const auto& [name, steps] : on) {
     Profile::Operation& operation = profile.operations.emplace_back(operation_of(name, steps));
-    separate_held_calls(holds, operation);
     const StepProgram program = compile_steps(steps, holds, settings, ignore);
+    for (Profile::Call& call : operation.calls) {
+      if (program.reads_last_reply && call.is_awaited && call.reply_name.empty()) {
+        call.reply_name = "reply";
+      }
+    }
+    separate_held_calls(holds, operation);
     profile.number_uses.insert(
         profile.number_uses.end(), program.number_uses.begin(), program.number_uses.end());
     bytes += static_cast<double>(count_written(steps)) * kStepBytes;

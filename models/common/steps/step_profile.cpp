@@ -270,6 +270,18 @@ void add_reply(const Step& step, const Reach& reach, Profile::Operation& sum) {
   }
 }
 
+/// True if the steps after the result "not found" end the request without success.
+bool ends_without_row(const Step& step) {
+  const auto gives_up = [](const Step& one) {
+    return one.fail || one.finish.value_or(Status::kOk) != Status::kOk;
+  };
+  return std::ranges::any_of(step.not_found, gives_up) ||
+         std::ranges::any_of(step.on, [&gives_up](const auto& way) {
+           return find_result(way.first) == Status::kNotFound &&
+                  std::ranges::any_of(way.second, gives_up);
+         });
+}
+
 void add_call(const Step& step,
               const CallReference& to,
               const Reach& reach,
@@ -288,7 +300,8 @@ void add_call(const Step& step,
                      .passes_bytes = name_in_bytes(step) == "bytes",
                      .chance = sent.chance,
                      .reply_name = step.as.value_or(""),
-                     .written_times = sent.written};
+                     .written_times = sent.written,
+                     .needs_row = ends_without_row(step)};
   sum.has_unknown_sizes =
       sum.has_unknown_sizes || (step.bytes && !step.bytes->law && !call.passes_bytes);
   call.has_unknown_bytes = step.bytes && !step.bytes->law && !call.passes_bytes &&

@@ -56,6 +56,7 @@ class StepCompiler {
     program_.moments = clock_.turns();
     for (const StepScope::NumberUse& use : scope_.number_uses()) {
       check_number_use(use);
+      program_.reads_last_reply = program_.reads_last_reply || use.reply == 0;
     }
     return std::move(program_);
   }

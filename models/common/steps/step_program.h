@@ -82,6 +82,7 @@ struct StepProgram {
   std::vector<double> settings;  ///< present values, in base units: the first variables
   std::size_t replies = 0;
   bool reads_clock = false;           ///< a formula uses `now`
+  bool reads_last_reply = false;      ///< a formula uses `reply` as a number
   bool follows_clock = false;         ///< see ClockAnalysis::drifts
   std::vector<Time> moments;          ///< at which a condition on `now` turns
   std::vector<const Step*> calls;     ///< call steps, by StepAction::number

@@ -50,7 +50,9 @@ CacheProfile cache_profile_of(const CacheOptions& options) {
   cache.write_back_seconds =
       options.behind ? to_seconds(options.behind->write_back.value_or(0s)) : 0;
   cache.hit_ratio = options.hit_ratio;
-  cache.starts_settled = options.warm && options.warm->is_settled;
+  cache.evicts = options.evicts;
+  cache.starts_settled =
+      !options.warm || options.warm->is_settled || (options.hit_ratio && options.warm->objects > 0);
   cache.first_objects = options.warm ? static_cast<double>(options.warm->objects) : 0;
   return cache;
 }

@@ -46,7 +46,7 @@ void declare(Declaration<WarmKeys>& keys) {
 
 Value<WarmKeys> warm_value() {
   Value<WarmKeys> plain = values::object<WarmKeys>();
-  plain.info.choices = {"settled"};
+  plain.info.choices = {"settled", "empty"};
   return {plain.info,
           [plain](const Node& node,
                   const ValueInfo& info,
@@ -54,13 +54,13 @@ Value<WarmKeys> warm_value() {
             if (!node.is_scalar()) {
               return plain.read(node, info, context);
             }
-            if (node.text() != "settled") {
+            if (node.text() != "settled" && node.text() != "empty") {
               context.diagnostics.error(
                   node,
-                  "expected settled or a map of keys, found " + quote(node.text()),
-                  "write warm: settled, or warm: {objects: 10k}");
+                  "expected settled, empty or a map of keys, found " + quote(node.text()),
+                  "write warm: empty, or warm: {objects: 10k}");
             }
-            return WarmKeys{.objects = 0, .bytes = {}, .is_settled = true};
+            return WarmKeys{.objects = 0, .bytes = {}, .is_settled = node.text() == "settled"};
           }};
 }
 

@@ -12,8 +12,8 @@
 
 namespace napkin::components {
 
-/// The objects that are in a cache from the start: the keys below a number, or those of its steady
-/// state.
+/// The objects that are in a cache from the start: the keys below a number, which may be 0, or
+/// those of its steady state.
 struct WarmKeys {
   std::int64_t objects = 1;
   std::optional<std::int64_t> bytes;  ///< of each
@@ -22,7 +22,7 @@ struct WarmKeys {
 
 void declare(Declaration<WarmKeys>& keys);
 
-/// These keys, or the word `settled`.
+/// These keys, or the word `settled` or `empty`.
 [[nodiscard]] Value<WarmKeys> warm_value();
 
 /// The keys that say which objects a cache or a CDN has.
@@ -30,8 +30,8 @@ template <class Options>
 void declare_contents(Declaration<Options>& keys) {
   keys.key("warm", &Options::warm, warm_value())
       .help(
-          "objects at the start: settled gives those that a long run at this load would leave; "
-          "default: it is empty")
+          "objects at the start: settled gives those that a long run at this load would leave, and "
+          "empty is a cold start; default: settled")
       .design();
   keys.ratio("hit_ratio", &Options::hit_ratio)
       .help(

@@ -48,7 +48,9 @@ class Checker final : public Component, public Witness {
     bool accepts_all = false;
   };
 
-  [[nodiscard]] static Profile profile(const Options& /*options*/) { return {}; }
+  [[nodiscard]] static Profile profile(const Options& options) {
+    return {.checked_reads = options.existing ? std::vector<CallReference>() : options.reads};
+  }
 
   Checker(const ComponentContext& context, const Options& options);
   ~Checker() override;

@@ -34,7 +34,9 @@ void declare(Declaration<ObjectStore::Options>& keys) {
   keys.count("objects", &Options::objects)
       .scales_as(Scaling::kAmount)
       .otherwise("0")
-      .help("objects that exist at the start: the keys below this number")
+      .help(
+          "objects that exist at the start: the keys below this number; required if the store is "
+          "only read")
       .given()
       .lumps(Lumping::kSteady);
   keys.law("bytes", &Options::bytes, QuantityKind::kBytes)
@@ -114,6 +116,9 @@ Profile ObjectStore::profile(const Options& options) {
   profile.operations.front().reply_sizes = options.bytes;
   profile.rows = static_cast<std::uint64_t>(options.objects);
   profile.operations.front().rows = profile.rows;
+  if (options.objects == 0) {
+    profile.empty_start = {.read = "get", .write = "put", .key = "objects"};
+  }
   profile.charges = {.requests = {{"get", "object.reads"}, {"put", "object.writes", true}},
                      .stored_bytes = bytes * static_cast<double>(options.objects),
                      .storage_item = "object.storage"};

@@ -20,13 +20,19 @@ double integral(double x, double exponent) {
   return log_x * growth((1 - exponent) * log_x);
 }
 
-/// 1^-s + 2^-s + ... + n^-s: the first terms one by one, the rest by Euler and Maclaurin.
-double harmonic(double n, double s) {
-  constexpr double kOneByOne = 64;
+constexpr double kOneByOne = 64;
+
+/// 1^-s + 2^-s + ..., up to n and below kOneByOne.
+double head_of_harmonic(double n, double s) {
   double sum = 0;
   for (double k = 1; k <= n && k < kOneByOne; ++k) {
     sum += math::pow(k, -s);
   }
+  return sum;
+}
+
+/// 1^-s + 2^-s + ... + n^-s: `sum` is its head, and the rest follows Euler and Maclaurin.
+double harmonic(double n, double s, double sum) {
   if (n < kOneByOne) {
     return sum;
   }
@@ -40,6 +46,10 @@ double harmonic(double n, double s) {
   return sum + area + (first + last) / 2 + slope - third;
 }
 
+double harmonic(double n, double s) {
+  return harmonic(n, s, head_of_harmonic(n, s));
+}
+
 /// Source: Hoermann and Derflinger, "Rejection-inversion to generate variates from monotone
 /// discrete distributions", ACM TOMACS 6(3), 1996.
 class Zipf final : public Distribution {
@@ -47,7 +57,8 @@ class Zipf final : public Distribution {
   Zipf(double count, double exponent)
       : count_(count),
         exponent_(exponent),
-        total_(harmonic(count, exponent)),
+        head_(head_of_harmonic(count, exponent)),
+        total_(harmonic(count, exponent, head_)),
         area_begin_(integral(1.5, exponent) - 1),
         area_end_(integral(count + 0.5, exponent)),
         sure_(2 - inverse_integral(integral(2.5, exponent) - math::pow(2, -exponent))) {}
@@ -73,7 +84,9 @@ class Zipf final : public Distribution {
     if (x < 1 || x >= count_) {
       return x < 1 ? 0 : 1;
     }
-    return harmonic(std::floor(x), exponent_) / total_;
+    const double rank = std::floor(x);
+    return (rank < kOneByOne ? harmonic(rank, exponent_) : harmonic(rank, exponent_, head_)) /
+           total_;
   }
 
   std::string describe() const override {
@@ -93,6 +106,7 @@ class Zipf final : public Distribution {
 
   double count_;
   double exponent_;
+  double head_;  // each settled cache asks for hundreds of probabilities
   double total_;
   double area_begin_;
   double area_end_;

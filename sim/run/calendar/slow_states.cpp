@@ -202,8 +202,7 @@ void SlowStates::limit_by_cache(std::size_t index,
   const Traffic::Cache& first = first_.caches()[index];
   const CacheProfile& profile = *first.profile;
   const std::optional<Time> hit = disturbances_.last_hit(first.part->name);
-  const bool is_settled =
-      profile.hit_ratio || ((plan_.starts_settled || profile.starts_settled) && first.contents);
+  const bool is_settled = first.starts_settled();
   const Duration ttl = profile.hit_ratio ? 0s : time_after(Time{0}, profile.rules.ttl_seconds);
   const Traffic::Cache& steady = ttl > 0s ? traffic_at(load_of(limit)).caches()[index] : first;
   if (is_settled && !hit &&
@@ -211,7 +210,7 @@ void SlowStates::limit_by_cache(std::size_t index,
     return;
   }
   const std::string name = first.common_name(plan_);
-  const std::string remedy = is_settled ? "" : "write warm: settled";
+  const std::string remedy = profile.starts_settled ? "" : "write warm: settled";
   if (ttl > 0s && (hit || !is_settled) && add_saturating(hit.value_or(Time{0}), ttl) <= end) {
     limit.need_period(ttl, "the objects of " + name + " may expire in waves", remedy);
     if (world_.horizon() - limit.stretch() <
