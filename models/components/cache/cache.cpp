@@ -7,6 +7,7 @@
 
 #include "models/common/caching/first_objects.h"
 #include "models/common/calls/caller_pool.h"
+#include "models/common/replication/unsafe_writes.h"
 #include "models/components/cache/server.h"
 #include "sim/base/ranges.h"
 #include "sim/component/jump_limit.h"
@@ -320,6 +321,29 @@ void Cache::report_slow_processes(SlowProcesses& processes) const {
   }
 }
 
+namespace {
+
+/// A crash loses the values that wait for the store, even if none happened to wait in this run.
+void note_crash_with_write_back(const Component& cache,
+                                const CacheOptions& options,
+                                Notices& notices) {
+  const auto is_put = [&cache](const OperationCounts& one) {
+    return cache.region().world().operations().name(one.operation) == "put";
+  };
+  const auto was_at_risk = [&is_put](const Endpoint* server) {
+    return server->host().crashes() > 0 && std::ranges::any_of(server->counts(), is_put);
+  };
+  if (options.behind && options.behind->write_back &&
+      std::ranges::any_of(cache.endpoints(), was_at_risk)) {
+    note_unsafe_writes(
+        cache.name(),
+        {.because = "acknowledges writes before its store has them", .remedy = "remove write_back"},
+        notices);
+  }
+}
+
+}  // namespace
+
 void Cache::report_notices(Notices& notices) const {
   WithClients::report_notices(notices);
   if (const std::int64_t refused = refused_puts(); refused > 0) {
@@ -328,6 +352,7 @@ void Cache::report_notices(Notices& notices) const {
                 worded("{cache} was full, and refused {puts} puts because it evicts nothing",
                        {{"cache", name()}, {"puts", refused}}));
   }
+  note_crash_with_write_back(*this, options_, notices);
   constexpr std::int64_t kReadsMin = 20;
   const auto is_only_read = [this](const Endpoint* server) {
     return std::ranges::none_of(server->counts(), [this](const OperationCounts& one) {
