@@ -115,6 +115,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
   if (diagnostics.empty()) {
     check_region_names(plan, diagnostics);
     check_held_names(plan, diagnostics);
+    check_accepted_gaps(plan, diagnostics);
     check_pools(plan, diagnostics);
     check_repetitions(plan, diagnostics);
     check_connections(plan, diagnostics);

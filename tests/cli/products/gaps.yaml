@@ -21,7 +21,9 @@ cases:
   server_restarts: {timeline: [{at: 2s, kill: "it[0]", for: 2s}]}
   followers_die: {duration: 40s, timeline: [{at: 2s, kill: "it[1]"}, {at: 2s, kill: "it[2]"}]}
   server_hangs: {timeline: [{at: 2s, pause: "it[0]"}]}
-  server_loses_power: {timeline: [{at: 2s, kill: "it[0]", power_fails: true}]}
+  all_lose_power: {timeline: [{at: 2s, kill: it, power_fails: true}]}
+  region_dies: {regions: {east: {}, west: {}}, it: {regions: [east, west]}, timeline: [{at: 2s, kill: it}]}
+  small_objects: {it: {memory: 100B}, users: {bytes: 10B}}
   server_joins: {timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   server_joins_much_data: {planning: {data: {it: {size: 2GB}}}, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   server_dies_in_a_join: {timeline: [{at: 2s, add: {to: it, nodes: 1}}, {at: 5s, kill: "it[0]"}]}
@@ -97,7 +99,7 @@ gaps:
     compares two owners: server_hangs
     restarted node: server_restarts
     dynamic_snitch: slow
-    commitlog_sync: server_loses_power
+    commitlog_sync: all_lose_power
     failed stream: server_dies_in_a_join
     max_hint_window: server_stays_dead
     digest: busy
@@ -119,9 +121,10 @@ gaps:
     leave out publish: busy_with_own_time
     disks keep up: busy
     buffer.memory: server_hangs
-  kubernetes_hpa: {silent node: web_hangs, killed pod: pod_dies, up to date: web_is_busy, CPU request: web_is_busy,
+  kubernetes_hpa: {silent node: web_hangs, killed pod: pod_dies, CPU request: web_is_busy,
                    finds a node: web_is_busy}
-  memcached: {twice more: server_dies, slab: little_memory, 1 MiB: large_values, Idle connections: few_requests}
+  memcached: {twice more: server_dies, slab: little_memory, 1 MiB: large_values, 56 more: small_objects,
+              Idle connections: few_requests}
   mongodb:
     PyMongo 4: primary_hangs
     6 s more: primary_hangs
@@ -131,7 +134,7 @@ gaps:
     restarted member: primary_crashes
     16 MiB: large_values
   mysql: {one thread: slow_log, new source: quick_fail_over}
-  nats: {own server: server_hangs, loss of power: server_loses_power, leader of its own: server_dies}
+  nats: {own server: server_hangs, loss of power: all_lose_power, leader of its own: server_dies}
   nginx: {own ejections: web_dies, max_conns: few_places, HTTP status: nginx_retries_503}
   patroni:
     maximum_lag_on_failover: stale_replica_is_promoted
@@ -141,6 +144,7 @@ gaps:
     real switchover: primary_hands_over
     half of loop_wait: synchronous_standby_dies
     synchronous_node_count: second_standby_dies
+    its next loop: second_standby_dies
   postgresql: {superusers: few_connections, keeps waiting: primary_hangs, a tool: replica_misses_the_log,
                as with ANY: one_of_two_standbys_hangs, max_wal_size: replica_misses_much_log}
   rabbitmq:
@@ -151,7 +155,7 @@ gaps:
     no duplicates: server_dies
     steps down: followers_die
   rds_multi_az: {Large transactions: primary_crashes, instance class: busy}
-  redis: {noeviction: little_memory, Idle connections: few_requests, snapshots: server_restarts}
+  redis: {noeviction: little_memory, 56 more: small_objects, Idle connections: few_requests, snapshots: server_restarts}
   redis_cluster:
     snapshot: primary_crashes
     Lettuce: primary_hangs
@@ -168,7 +172,7 @@ gaps:
     too briefly: only_replica_misses_the_log
     stays connected: replica_hangs_long
     begins again: large_replica_restarts large_primary_diverges
-  s3: {prefix: high_rate, all directions: two_regions, Access Point: dies}
+  s3: {prefix: high_rate, all directions: two_regions, Access Point: region_dies}
   sqs: {only stand for: server_dies, receipt handle: web_is_late, in flight: high_rate}
 # For each kind: a case whose result depends on the product.
 faults:

@@ -34,6 +34,12 @@ class Reasons(unittest.TestCase):
                 if "source" in entry or any(NEEDS_SOURCE.search(name) for name in entry["names"]):
                     self.assertRegex(entry.get("source", ""), r"[^.]$")
 
+    def test_each_harm_is_a_named_gap_or_depends_on_an_unknown_input(self) -> None:
+        for file, gap in items("gaps"):
+            with self.subTest(file=file, gap=gap["what"]):
+                self.assertEqual(("name" in gap) + ("depends_on" in gap), int(bool(gap.get("worsens"))))
+                self.assertRegex(gap.get("name", "none"), r"^[a-z][a-z_]+$")
+
     def test_a_slower_recovery_can_worsen_an_outage(self) -> None:
         for file, gap in items("gaps"):
             if any(RECOVERY.search(condition) for condition in gap.get("when", [])) and DELAYS & set(gap["worsens"]):

@@ -1,4 +1,4 @@
-"""doubts.py NAPKIN: a limitation is a doubt only if it could change the answer, and then names its effect."""
+"""doubts.py NAPKIN: a limitation that could turn an objective leaves it inconclusive, until it is accepted."""
 
 import json
 import unittest
@@ -27,7 +27,7 @@ components:
   users: {kind: clients, arrivals: {constant: 50/s}, calls: db.put}
   db: {like: cassandra, nodes: 3}
 run: {duration: 10s}
-timeline: [{at: 5s, kill: "db[0]", power_fails: true}]
+timeline: [{at: 5s, kill: db, power_fails: true, for: 2s}]
 """
 BUCKET = """
 components:
@@ -35,6 +35,22 @@ components:
   files: {like: s3, objects: 1M}
 run: {duration: 2s}
 expect: [error_rate(get) < 1%]
+"""
+ALONE = """
+params: {load: 50/s}
+components:
+  users: {kind: clients, arrivals: {poisson: "{load}"}, calls: db.write}
+  db: {kind: sql, like: postgresql, cores: 1, write: 5ms, synchronous_standby_names: "*"}
+run: {duration: 20s}
+expect: [error_rate(write) < 1%]
+"""
+CACHE = """
+components:
+  users: {kind: clients, arrivals: {poisson: 500/s}, key: {uniform: {low: 0, high: 999}}, calls: web.view}
+  web: {kind: service, on: {view: [{call: cache.get, not_found: [{call: cache.put, bytes: 50B}]}]}}
+  cache: {kind: cache, like: redis}
+run: {duration: 20s, warm_up: 10s}
+expect: [hit_ratio(cache) > 90%]
 """
 
 
@@ -46,34 +62,65 @@ class Doubts(Case):
 
     def test_a_slower_reply_matters_only_near_the_limit(self):
         self.assertEqual(self.gap("A retry begins", RETRIES, "p99(get) < 100ms"), ("note", None))
-        self.assertEqual(self.gap("A retry begins", RETRIES, "p99(get) < 20ms"), ("doubt", "p99(get) < 20ms"))
+        self.assertEqual(self.gap("A retry begins", RETRIES, "p99(get) < 20ms"), ("invalid", "p99(get) < 20ms"))
         self.assertEqual(self.gap("A retry begins", RETRIES, "p99(get, before 5s) < 20ms"), ("note", None))
 
     def test_a_longer_outage_matters_only_at_a_small_margin(self):
         [failed] = self.values(SWITCHOVER, ["error_rate(write)"])
         tight, wide = (f"error_rate(write) < {100 * failed + margin:.1f}%" for margin in (2, 4))
-        self.assertEqual(self.gap("switchover takes", SWITCHOVER, wide, tight), ("doubt", tight))
+        self.assertEqual(self.gap("switchover takes", SWITCHOVER, wide, tight), ("invalid", tight))
         self.assertEqual(self.gap("switchover takes", SWITCHOVER, wide), ("note", None))
         self.assertEqual(self.gap("switchover takes", SWITCHOVER, "error_rate(write, after 15s) < 0.1%"),
                          ("note", None))
 
     def test_lost_writes_matter_only_if_an_objective_counts_them(self):
         self.assertEqual(self.gap("commit log", POWER, "error_rate(put) < 50%"), ("note", None))
-        self.assertEqual(self.gap("commit log", POWER, "lost(db) == 0"), ("doubt", "lost(db) == 0"))
+        self.assertEqual(self.gap("commit log", POWER, "lost(db) == 0"), ("invalid", "lost(db) == 0"))
+        self.check(0, POWER.replace("kill: db", 'kill: "db[0]"'), "expect=[lost(db) == 0]")
 
     def test_the_headline_names_the_effect_and_the_figure_of_the_run(self):
-        self.assertIn("but the real S3 throttles a prefix above 3,500 writes a second, and this run sends 4k/s.",
-                      self.napkin(0, "run", BUCKET))
-        self.assertRegex(self.napkin(0, "run", RETRIES, "expect=[p99(get) < 20ms]"),
-                         r"^MET .*but the real Envoy waits up to 25ms .*, which could miss p99\(get\) < 20ms\.")
+        self.assertRegex(self.napkin(3, "run", BUCKET),
+                         r"^INCONCLUSIVE .* this run sends 4k/s; you can accept .* accept_gaps: \[prefix_rate\]")
+
+    def test_an_accepted_gap_stays_in_the_headline(self):
+        self.assertRegex(self.napkin(0, "run", RETRIES, "expect=[p99(get) < 20ms]", "accept_gaps=[retry_back_off]"),
+                         r"^MET .*but the real Envoy waits up to 25ms .*, which could miss p99\(get\) < 20ms "
+                         r"\(accepted as retry_back_off\)")
+        self.napkin(3, "run", RETRIES, "expect=[p99(get) < 20ms]", "accept_gaps=[route_timeout]")
+        self.napkin(2, "validate", RETRIES, "accept_gaps=[retries]")
+
+    def test_a_miss_stays_and_other_objectives_stay_met(self):
+        found = self.check(1, RETRIES, "expect=[p99(get) < 1ms, p99(get) < 20ms, p99(get) < 100ms]")
+        self.assertEqual([one["verdict"] for one in found["objectives"]], ["missed", "inconclusive", "met"])
+
+    def test_no_command_calls_it_met_and_a_search_still_answers(self):
+        for command in "why", "plan --fix", "plan --max load":
+            with self.subTest(command):
+                self.assertIn("accept_gaps: [ignored_setting]", self.napkin(3, command, ALONE))
+        self.napkin(3, "sweep --out out --vary db.cores=2,4", ALONE)
+        plans = [json.loads(self.napkin(status, "plan --max load --json", ALONE, f"accept_gaps=[{name}]"))
+                 for status, name in ((3, "leak"), (0, "ignored_setting"))]
+        self.assertEqual(*(plan["so_far"] for plan in plans))
+
+    def test_a_setting_for_faults_matters_only_with_a_fault(self):
+        store = SWITCHOVER.replace("replicas: 2", "replicas: 2, failsafe_mode: true") + "expect: [p50(write) < 1s]"
+        self.assertEqual(self.notices(3, store)["ignored_setting"], "invalid")
+        self.assertEqual(self.notices(0, store, "timeline=[]")["ignored_setting"], "note")
+
+    def test_redis_has_its_own_defaults(self):
+        [failed] = self.values(CACHE, ["error_rate(view)"], "cache.maxmemory=10kb", "cache.warm=null")
+        self.assertGreater(failed, 0.5)
+        # 1,000 objects of 50 B and 56 B need 106 kB.
+        self.assertEqual(self.notices(3, CACHE, "cache.memory=50kB")["gap"], "invalid")
+        self.check(0, CACHE, "cache.memory=110kB")
 
     def test_a_plan_weighs_the_outage_of_its_trials(self):  # about 11 s, and 6 s more in the real MongoDB
         store = SWITCHOVER.replace("patroni, replicas: 2", "mongodb, replicas: 3")
         store = store.replace("db.write", "db.write, timeout: 1s")
-        for limit, has_doubt in (("15s", True), ("60s", False)):
-            text = self.napkin(0, ["plan", "--survive", f"any 1 of db within {limit}"], store, "timeline=[]",
+        for limit, has_gap in (("15s", True), ("60s", False)):
+            text = self.napkin(3 * has_gap, ["plan", "--survive", f"any 1 of db within {limit}"], store, "timeline=[]",
                                "expect=[error_rate(write) < 1%]")
-            self.assertEqual("real MongoDB writes can stall" in text, has_doubt, text)
+            self.assertEqual("real MongoDB writes can stall" in text, has_gap, text)
 
     def test_a_sweep_still_lists_a_harmless_limitation(self):
         text = self.napkin(0, "sweep --json --out out --vary web.cores=2,4", RETRIES, "expect=[p99(get) < 100ms]")

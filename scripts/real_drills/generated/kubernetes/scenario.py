@@ -28,8 +28,7 @@ def controller_of(description: Description) -> Json:
     controller = {"kind": "controller", "like": "kubernetes_hpa", "watch": "utilisation(web)", "keep": keep,
                   "change": "web.replicas", "from": hpa["low"], "to": hpa["high"],
                   "takes": "0s" if starts_itself(description) else f"{description['start']}s"}
-    if "scrape" in description:
-        controller["scrape"] = f"{description['scrape']}s"
+    controller["scrape"] = f"{description.get('scrape', 0)}s"
     for way in ("up", "down"):
         rule: Json = {}
         if f"{way}_window" in hpa:
