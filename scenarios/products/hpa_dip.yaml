@@ -10,6 +10,7 @@ components:
   pods:
     kind: controller
     like: kubernetes_hpa
+    scrape: 0s            # the metrics are up to date
     watch: utilisation(web)
     keep: 60%
     change: web.replicas

@@ -13,6 +13,7 @@ components:
   pods:
     kind: controller
     like: kubernetes_hpa
+    scrape: 0s            # the metrics are up to date
     watch: length(jobs)
     keep: 10
     change: workers.replicas

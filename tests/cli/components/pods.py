@@ -12,7 +12,8 @@ FLEET = """
 components:
   users: {kind: clients, arrivals: {constant: 40/s}, calls: web.view, timeout: 2s}
   web: {kind: service, replicas: 4, cores: 1, queue: 5, balance: round_robin, on: {view: [{work: 50ms}]}}
-  hpa: {kind: controller, like: kubernetes_hpa, watch: utilisation(web), keep: 50%, change: web.replicas,
+  hpa: {kind: controller, like: kubernetes_hpa, scrape: 0s,
+        watch: utilisation(web), keep: 50%, change: web.replicas,
         to: 40, takes: 0s}
 run: {duration: 100s}
 """

@@ -23,7 +23,8 @@ cases:
   server_hangs: {timeline: [{at: 2s, pause: "it[0]"}]}
   all_lose_power: {timeline: [{at: 2s, kill: it, power_fails: true}]}
   region_dies: {regions: {east: {}, west: {}}, it: {regions: [east, west]}, timeline: [{at: 2s, kill: it}]}
-  small_objects: {it: {memory: 100B}, users: {bytes: 10B}}
+  small_objects: {it: {memory: 100B}, users: {calls: web.page},
+                  web: {on: {page: [{call: it.get, not_found: [{call: it.put, bytes: 10B}]}]}}}
   server_joins: {timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   server_joins_much_data: {planning: {data: {it: {size: 2GB}}}, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   server_dies_in_a_join: {timeline: [{at: 2s, add: {to: it, nodes: 1}}, {at: 5s, kill: "it[0]"}]}

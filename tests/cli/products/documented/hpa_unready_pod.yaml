@@ -5,7 +5,8 @@ about: >-
 components:
   users: {kind: clients, arrivals: {constant: 20/s}, calls: web.page, retry: {retries: 2}}
   web: {kind: service, replicas: 20, cores: 1, start_up: 20s, readiness: {every: 5s}, on: {page: [{work: 50ms}]}}
-  hpa: {kind: controller, like: kubernetes_hpa, watch: utilisation(web), keep: 50%, change: web.replicas,
+  hpa: {kind: controller, like: kubernetes_hpa, scrape: 0s,
+        watch: utilisation(web), keep: 50%, change: web.replicas,
         from: 2, to: 40}
 run: {seed: 1, duration: 10min, replications: 5}
 timeline:
