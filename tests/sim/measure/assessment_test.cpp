@@ -51,6 +51,16 @@ TEST(Assessment, NoStandardPassesWhatCheckRefuses) {
   }
 }
 
+// A load test gives a figure for a claim, and no verdict.
+TEST(Assessment, NoCommandPassesAKnownGap) {
+  for (const Standard standard : kAllStandards) {
+    EXPECT_EQ(verdict_of(FindingKind::kKnownGap, standard),
+              standard == Standard::kLoadTest ? Verdict::kMet : Verdict::kInconclusive);
+  }
+  EXPECT_EQ(verdict_of(FindingKind::kUntestedFuture, Standard::kRun), Verdict::kMet);
+  EXPECT_EQ(verdict_of(FindingKind::kUntestedFuture, Standard::kCheck), Verdict::kInconclusive);
+}
+
 TEST(Assessment, OnlyPlanningAndTheJudgeRefuseABusyPart) {
   EXPECT_THAT(assess(invented_run(0.96)),
               ElementsAre(Finding{FindingKind::kNearlyFullPart, "gate"}));
