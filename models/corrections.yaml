@@ -601,7 +601,7 @@ scenarios:
   - in: queue
     match: {consumers|consumer|subscribers|to: "{c:service}", "workers|concurrency?": "{n}"}
     write: {consumers: [{call: "{c_operation}", "workers?": "{n}"}]}
-    say: &workers "workers in that map is the number of messages at once, by default 1, and at most one for each partition"
+    say: &workers "workers in that map is the number of messages at once, by default one for each replica, and at most one for each partition"
   - in: queue
     match: {consumers|consumer|subscribers|to|calls|deliver: "{c:component}.{op}", "workers|concurrency?": "{n}"}
     write: {consumers: [{call: "{c}.{op}", "workers?": "{n}"}]}

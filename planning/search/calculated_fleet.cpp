@@ -56,6 +56,8 @@ std::vector<ProcessorUse> processor_uses(const ScenarioPlan& plan, const Surviva
     for (const auto& [one, state] : worst_loads(traffic, survival.states(plan))) {
       if (one.resource == "cores" && autoscaler_of(plan, one.part->name) == nullptr) {
         uses.push_back({one.name, one.part->name, one.load});
+      } else if (one.fleet != nullptr && one.load > kBusyMost && !one.bound.may_be_less) {
+        uses.push_back({one.name, one.fleet->name, one.load});  // the workers of a consumer
       }
     }
   }

@@ -450,6 +450,7 @@ class Forecaster {
         const Frequency instances = useful_instances(call, *called.part);
         resource.capacity *= limit.size_for(fleet, instances.times) / limit.size;
         resource.bound |= instances.bound.opposite();
+        resource.fleet = called.part;
       }
       Frequency own = rate;
       // Only a run shows which other keys share the unit of a popular one.

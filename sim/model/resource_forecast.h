@@ -23,6 +23,7 @@ struct ResourceForecast {
   std::optional<ForecastLoad> servers{};  ///< if it is the mean of the cores or logs of a part
   double wait_ns = 0;                     ///< the further time for which a holder waits for cores
   bool rejects = false;                   ///< it is there to turn away what exceeds it
+  const ScenarioPlan::Part* fleet = nullptr;  ///< another part, each of whose replicas adds units
 
   /// The utilisation that a run measures.
   [[nodiscard]] double busy() const { return load * (1 + wait_ns / hold_ns); }
