@@ -176,7 +176,7 @@ class LoadCheck {
 
 }  // namespace
 
-void check_loads(ScenarioPlan& plan, Diagnostics& /*diagnostics*/) {
+void check_loads(ScenarioPlan& plan) {
   const PartIndex index = plan.part_index();
   const bool has_many_keys = std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
     return std::ranges::any_of(part.plan.profile.sources,

@@ -7,6 +7,6 @@ namespace napkin {
 /// Adds warnings about load that does not reach the system as it seems to be written: peaks outside
 /// the measured time, a number of keys that is one key, and replicas that can get no work.
 /// Requires: the plan has no mistakes.
-void check_loads(ScenarioPlan& plan, Diagnostics& diagnostics);
+void check_loads(ScenarioPlan& plan);
 
 }  // namespace napkin

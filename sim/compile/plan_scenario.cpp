@@ -123,7 +123,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
     check_circles(plan, diagnostics);
     check_planning(plan, diagnostics);
     state_sizes(plan);
-    check_loads(plan, diagnostics);
+    check_loads(plan);
     check_empty_stores(plan, diagnostics);
   }
   if (plan.keys.run.warm_up.length >= plan.keys.run.duration && diagnostics.empty()) {
