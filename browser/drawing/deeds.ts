@@ -51,11 +51,11 @@ function deedOf(design: Design, language: Language, change: Change): string {
     return (keys.length === 1 && growthOf(design, language, part, String(keys[0]), change))
       || plainDeed(nameOf(keys), part.id, change);
   }
-  if (keys[0] !== 'workers' || !call.to!.keys.on) {
+  if (!['workers', 'workers_each'].includes(String(keys[0])) || !call.to!.keys.on) {
     return plainDeed(nameOf(keys), `the calls from ${part.id} to ${call.to!.id}`, change);
   }
-  const isGroup = valueAt(design.data, [...call.path.slice(0, -1), 'group']);
-  return `Give ${isGroup ? 'each server of ' : ''}${call.to!.id} ${change.to} workers`;
+  const isEach = keys[0] === 'workers_each' || valueAt(design.data, [...call.path.slice(0, -1), 'group']);
+  return `Give ${isEach ? 'each server of ' : ''}${call.to!.id} ${change.to} workers`;
 }
 
 export function deedsOf(design: Design, language: Language, changes: Change[]): string {

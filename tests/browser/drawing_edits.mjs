@@ -362,6 +362,7 @@ test('a changed setting reads as an action', () => {
     ['db.replicas', '1', '2', 'Give db a replica'], ['db.replicas', '2', '4', 'Give db 2 more replicas'],
     ['web.replicas', '1', '2', 'Give web 2 servers'], ['web.cores', '4', '2', 'Lower the cores of web to 2'],
     ['jobs.consumers[1].workers', '1', '3', 'Give each server of mail 3 workers'],
+    ['jobs.consumers[1].workers_each', '1', '2', 'Give each server of mail 2 workers'],
     ['web.on.buy[0].not_found[0].breaker', '', '{}', 'Give the calls from web to db a circuit breaker'],
     ['web.on.buy[0].timeout', '1s', '200ms', 'Change the timeout of the calls from web to memo to 200ms'],
     ['web.on.buy[0].retry', '{retries: 3}', 'null', 'Remove the retry of the calls from web to memo'],
