@@ -54,6 +54,8 @@ add_test(NAME CommandLine.JudgesPullRequests
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/comparisons/pull_requests.py $<TARGET_FILE:napkin>)
 add_test(NAME Verdicts.AreMetOnlyForATestedSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/notices.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.HoldAtLaterPeaks
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/later_peaks.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Commands.ShareOneSteadyState
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Commands.KeepTheirAnswersAndEvents

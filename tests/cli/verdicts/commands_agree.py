@@ -132,6 +132,38 @@ expect: [failed(buy) < 200]
         self.assertEqual({case["fails_anyway"] for case in answer["cases"]}, {True})
 
 
+class Space(Commands):
+    SYSTEM = """
+machines: {box: {count: 4, vcpus: 2, memory: 14GB}}
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: db.write}
+  db: {kind: sql, like: redis_sentinel, machine: box}
+planning: {data: {db: {size: 100GB}}}
+run: {duration: 5s}
+expect: [p50(write) < 1s]
+"""
+    DISK = SYSTEM.replace("like: redis_sentinel, machine: box", "shards: 4").replace("100GB", "100GB, room: 20GB")
+
+    def test_data_must_fit_into_memory_in_each_command(self):
+        for command in ("run", "check", "why", "plan --max load --effort 0"):
+            self.assertIn("needs 100GB of memory, and has 14GB", self.napkin(1, command, self.SYSTEM), command)
+        fits = self.SYSTEM.replace("100GB", "10GB")
+        self.check(0, fits)
+        self.assertEqual(self.against_base(1, fits, self.SYSTEM), {"objective enough space": "failed"})
+
+    def test_a_slice_has_the_verdict_of_the_whole_disks(self):  # each shard has 25 GB
+        for command in ("run --force", "run --force --slice 1/4"):
+            self.assertIn("needs 25GB of disk space", self.napkin(1, command, self.DISK))
+            self.napkin(0, command, self.DISK, "planning.data.db.room=30GB")
+
+    def test_a_cache_may_evict_and_a_scenario_may_be_about_the_failure(self):
+        cache = self.SYSTEM.replace("kind: sql, like: redis_sentinel", "kind: cache, memory: 10GB").replace(
+            "write", "put").replace("100GB", "100GB, in_memory: true")
+        self.check(0, cache)
+        self.check(1, cache, "db.evicts=false")
+        self.check(0, self.SYSTEM, "expect=[p50(write) > 0s]")
+
+
 class PartOfADay(Commands):
     # One server does 100/s. The run begins at night.
     SYSTEM = """

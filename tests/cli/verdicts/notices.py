@@ -208,16 +208,34 @@ class Notices(Case):
                 ("unfilled_cache", WEB, memo, "web.on.view=[{call: memo.get}]"), ("constant_key", WEB, "users.key=1M"),
                 ("missing_recipients", ROOM, "ws.users=50", "ws.connected=50"), ("leak", WEB, LEAK),
                 ("unjudged", WEB, "timeline=[{kill: web, mtbf: 30d, mttr: 10s}]"),
-                ("unfinished", WEB, "timeline=[{at: 5s, do: web.roll, with: {start_up: 1h}}]"),
-                ("later_peak", WEB,
-                 "users={arrivals: null, population: 10k, users: 10k, think_time: 1s, ramp_up: 1h}"),
-                ("later_peak", WEB, "users.arrivals={constant: null, ramp: {from: 50/s, to: 100/s, over: 1h}}")):
+                ("unfinished", WEB, "timeline=[{at: 5s, do: web.roll, with: {start_up: 1h}}]")):
             with self.subTest(code):
                 self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
                 self.assertRegex(self.napkin(0, "run --force", scenario, *settings), "^MET The objective [^.]*, but")
         filled = "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"
         self.assertEqual(self.notices(0, WEB, memo, filled), {"filling_cache": "note"})
         self.assertEqual(self.notices(0, WEB, memo, filled, "memo.warm=settled"), {})
+
+    def test_a_later_peak_is_a_doubt_of_run(self):  # later_peaks.py has the other commands
+        for load in ("users={arrivals: null, population: 10k, users: 10k, think_time: 1s, ramp_up: 1h}",
+                     "users.arrivals={constant: null, ramp: {from: 50/s, to: 100/s, over: 1h}}"):
+            self.assertRegex(self.napkin(0, "run --force", WEB, load),
+                             "^MET The objective [^.]*, but the run has only a part of the load")
+
+    def test_a_tail_from_constant_times_is_a_doubt_near_its_limit(self):  # exponential 2ms have a p99 of 9.2ms
+        close = ("users.arrivals={constant: null, poisson: 100/s}", "expect=[p99(view) < 8ms]")
+        self.assertEqual(self.notices(0, WEB, *close), {"constant_times": "doubt"})
+        self.check(1, WEB, *close, "web.on.view=[{work: {exponential: 2ms}}]")
+        for harmless in ("web.on.view=[{work: {constant: 2ms}}]", "expect=[p99(view) < 20ms]",
+                         "expect=[p50(view) < 3ms]", "web.on.view=[{work: 100us}, {work: {exponential: 1ms}}]"):
+            self.assertEqual(self.notices(0, WEB, *close, harmless), {}, harmless)
+        self.assertIn("such as 2ms is constant", self.napkin(0, "run -v", WEB, *close, "expect=[p99(view) < 20ms]"))
+
+    def test_copies_without_reads_are_a_doubt_beside_a_busy_primary(self):  # 100/s x 7.5ms
+        store = ("components.db={kind: sql, replicas: 2, cores: 1, read: 7.5ms}", "web.on.view=[{call: db.read}]")
+        self.assertEqual(self.notices(0, WEB, *store), {"idle_copies": "doubt"})
+        for harmless in ("db.read_from=primary", "db.read_from=replicas", "db.cores=2", "db.replicas=1"):
+            self.assertNotIn("idle_copies", self.notices(0, WEB, *store, harmless), harmless)
 
     def test_replicas_without_a_worker_get_a_note(self):
         self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {"idle_replicas": "note"})
