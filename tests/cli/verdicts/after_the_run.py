@@ -299,9 +299,10 @@ run:""")
         self.checked(0, WEB, "timeline=[{at: 29.5s, kill: web, for: 1s}]")
 
     def test_a_load_keeps_its_last_value(self):  # the ramp would pass the capacity of 200/s after 75 s
-        checked = self.checked(0, WEB.replace("poisson: 50/s", "ramp: {from: 50/s, to: 650/s, over: 5min}"),
+        checked = self.checked(3, WEB.replace("poisson: 50/s", "ramp: {from: 50/s, to: 650/s, over: 5min}"),
                                "timeline=[{at: 20s, slow: 'web[0]', speed: 90%, for: 2min}]")
         self.assertGreater(checked["later_until_ns"], 140e9)
+        self.assertIn("but not at the peak", checked["objectives"][0]["reason"])  # and not while running on
 
     def test_a_pause_of_the_load_lasts(self):
         paused = WEB.replace("poisson: 50/s", "poisson: 50/s, spikes: [{at: 20s, for: 11s, times: 0}]")
