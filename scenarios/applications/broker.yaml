@@ -20,7 +20,7 @@
 # Estimate: 500 orders a second and flushes twice a second. A power failure finds up to 250 orders that
 # are on no disk. The followers are some milliseconds behind the leader, which are a few orders.
 #
-# At 5 s a data centre with one of the three brokers crashes. At 20.3 s the power fails in all of them.
+# At 5 s the processes crash in a data centre with one of the three brokers. At 20.3 s the power fails in all of them.
 #
 # Source: rule of thumb.
 napkin: 1
@@ -47,7 +47,7 @@ groups:
 run: {seed: 1, duration: 30s}
 
 timeline:
-  - {at: 5s, kill: "city.zone[0]", for: 5s}
+  - {at: 5s, kill: "city.zone[0]", for: 5s, power_fails: false}
   - {at: 20300ms, kill: city, power_fails: true, for: 1s}
 
 expect:

@@ -12,7 +12,7 @@ components:
   web: {kind: service, regions: [near, far], on: {page: [{wait: 20ms}]}}
 run: {seed: 1, duration: 45s}
 timeline:
-  - {at: 10s, kill: near, for: 25s}
+  - {at: 10s, kill: near, for: 25s, power_fails: false}
 expect:
   - failed(page, 5s..45s) >= 287
   - failed(page, 5s..45s) <= 532

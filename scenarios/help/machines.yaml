@@ -11,7 +11,7 @@ components:
     machine: box
     on: {view: [{work: 2ms}, {call: rows.read}]}
   rows: {kind: sql, machine: box, cores: 2, read: {exponential: 3ms}}
-run: {seed: 1, duration: 10s}
+run: {seed: 1, duration: 12s}
 timeline:
   - {at: 8s, kill: box, for: 1s}
 expect:

@@ -12,10 +12,15 @@ components:
       - {call: files.get, share: 90%}
       - {call: files.put, share: 10%, bytes: 2MB}
     retry: {retries: 1}
-  files: {kind: object_store, regions: [east, west], objects: 1M, bytes: 500kB}
+  files:
+    kind: object_store
+    regions: [east, west]
+    objects: 1M
+    bytes: 500kB
+    client: {check: {every: 1s, failures: 2}}   # a dead region is silent
 run: {seed: 1, duration: 20s}
 timeline:
   - {at: 10s, kill: east}
 expect:
   - p50(get, 0s..10s) < 40ms
-  - error_rate(get, 11s..20s) == 0%
+  - error_rate(get, 14s..20s) == 0%

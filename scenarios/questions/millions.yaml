@@ -123,17 +123,19 @@ rounds:
       - "A store needs replicas: 2 and replication: semi_sync, or a quorum."
   zone:
     title: The loss of a zone
-    about: The same for each of the three zones, which are data centres in one city.
+    about: The same for each of the three zones, which are data centres in one city. A dead zone is silent.
     params: *audited
     run: *long
     lose: {of: each zone, at: 3s, lag: 500ms}
     expect: *after_loss
     hints:
+      - "A dead zone is silent, so callers wait for its servers. Give each balancer, service and cache health checks:
+         client: {{check: {{every: 1s, failures: 2}}}}."
       - The servers of a part go to the zones in turn. A zone takes servers of several parts at once.
       - The other zones must have a copy of all data.
   power:
     title: A power cut
-    about: All servers stop for a second, and return with their disks.
+    about: All servers lose their power for a second, and return with their disks.
     params: *audited
     run: *long
     lose: {of: everything, at: 3400ms, lag: 500ms, for: 1s}

@@ -5,11 +5,17 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 3, cores: 2, to: [chat.send, chat.history]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 2
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [chat.send, chat.history]
   chat:
     kind: service
     replicas: 12
     cores: 8
+    client: {check: {every: 1s, failures: 2}}
     holds:                                          # for a history that many users open
       recent: {kind: cache, ttl: 1s, behind: {call: messages.range}}
     on:
@@ -19,6 +25,7 @@ components:
   outbox:
     kind: queue
     like: kafka
+    client: {timeout: 500ms}                        # Kafka's own producer waits 30 s for a silent broker
     brokers: 3
     partitions: 12
     replicas: 3
@@ -29,6 +36,7 @@ components:
     kind: service
     replicas: 3
     cores: 2
+    client: {check: {every: 1s, failures: 2}}
     on:
       spread:                                       # without a receipt, the queue delivers the message again
         - {call: groups.followers, as: members}

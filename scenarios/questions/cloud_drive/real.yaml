@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 2, cores: 1, to: [api.save, api.open, api.history, api.changes]}
+  front:
+    kind: balancer
+    replicas: 2
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [api.save, api.open, api.history, api.changes]
   api:                                              # after the growth, the requests need 22 cores
     kind: service
     replicas: 8
+    client: {check: {every: 1s, failures: 2}}
     on:
       save:                                         # first the new blocks, then the version, then the other devices
         - {call: splitter.split, as: blocks}

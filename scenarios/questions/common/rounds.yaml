@@ -67,12 +67,15 @@ rounds:
       - "A store needs replicas: 2 and replication: semi_sync, or a quorum. A queue needs brokers and replicas."
   zone:
     title: The loss of a zone
-    about: The same for each of the three zones.
+    about: The same for each of the three zones. Its servers are silent, and refuse no connection.
     params: {audit: 1}
     run: *long
     lose: {of: each zone, at: 3s, lag: 500ms}
     expect: *after_loss
     hints:
+      - "A dead zone is silent, so callers wait for its servers. Give each balancer, service and cache health checks:
+         client: {{check: {{every: 1s, failures: 2}}}}."
+      - "A product may wait long for a silent server, as Kafka does for 30 s. Shorten that with client: {{timeout: 500ms}}."
       - The servers of a part go to the zones in turn. A zone takes servers of several parts at once.
       - The other zones must have a copy of all data, and carry the whole load.
   split:
@@ -88,7 +91,7 @@ rounds:
       - Make the first time more than twice the second one, or use raft or a quorum.
   power:
     title: A power cut
-    about: All servers stop for a second, and return with their disks.
+    about: All servers lose their power for a second, and return with their disks.
     params: {audit: 1}
     run: *long
     lose: {of: everything, at: 3400ms, lag: 500ms, for: 1s}
@@ -96,6 +99,7 @@ rounds:
     hints:
       - Copies in memory do not help if all servers stop.
       - A cache and the structures that a service holds begin empty.
+      - A queue keeps only the messages that it has flushed to its disks.
   growth:
     title: Growth
     about: Twice the reads, and six times the writes.

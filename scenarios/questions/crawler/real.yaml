@@ -5,12 +5,23 @@ name: Reference design
 
 entry: {submit: front, tick: crawlers}
 components:
-  front: {kind: balancer, replicas: 2, cores: 1, to: [api.submit]}
-  api: {kind: service, replicas: 2, cores: 1, on: {submit: [{call: frontier.add}]}}
+  front:
+    kind: balancer
+    replicas: 2
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [api.submit]
+  api:
+    kind: service
+    replicas: 2
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}
+    on: {submit: [{call: frontier.add}]}
   crawlers:
     kind: service
     replicas: 5                                     # the peak keeps 2.3 cores busy, and two zones have at least 3
     cores: 1
+    client: {check: {every: 1s, failures: 2}}
     on:
       tick:                                         # a page is done only when its links are safe
         - {call: frontier.next, as: url, not_found: [{return: ok}]}

@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 3, cores: 2, to: [web.post, web.read]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 2
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [web.post, web.read]
   web:
     kind: service
     replicas: 18                                    # the peak keeps 38 cores busy, and two zones have 48
+    client: {check: {every: 1s, failures: 2}}
     on:
       post: [{call: posts.add}, {call: new_posts.publish}]
       read:                                         # the prepared feed, merged with the posts of celebrities
@@ -20,6 +26,7 @@ components:
   new_posts:
     kind: queue
     like: kafka
+    client: {timeout: 500ms}                        # Kafka's own producer waits 30 s for a silent broker
     brokers: 3
     replicas: 3
     cores: 2
@@ -28,6 +35,7 @@ components:
     kind: service
     replicas: 2
     cores: 1
+    client: {check: {every: 1s, failures: 2}}
     on:
       spread:
         - {call: graph.count, as: count}

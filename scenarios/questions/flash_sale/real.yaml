@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 3, cores: 2, to: [shop.buy, shop.look_up]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 2
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [shop.buy, shop.look_up]
   shop:                                             # 50,000 buyers a second need 50 cores
     kind: service
     replicas: 16
+    client: {check: {every: 1s, failures: 2}}
     on:
       buy:
         - {call: stock.take, key: user, on: {conflict: [{return: conflict}]}}
@@ -22,6 +28,7 @@ components:
   sold:
     kind: queue
     like: kafka
+    client: {timeout: 500ms}                        # Kafka's own producer waits 30 s for a silent broker
     brokers: 6
     partitions: 12
     replicas: 3

@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 3, cores: 1, to: [api.new_id]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [api.new_id]
   api:                                              # the peak keeps 15 cores busy
     kind: service
     replicas: 6
+    client: {check: {every: 1s, failures: 2}}
     holds:
       # An id has the time, the number of the server and a count, so no server asks another one.
       # A server whose clock is set back goes on from its latest id.

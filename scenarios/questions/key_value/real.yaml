@@ -8,6 +8,7 @@ components:
   api:
     kind: service
     replicas: 9
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
     on:
       put: [{call: values.put}]
       get:

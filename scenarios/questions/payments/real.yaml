@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 2, cores: 1, to: [shop.pay, shop.balance]}
+  front:
+    kind: balancer
+    replicas: 2
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [shop.pay, shop.balance]
   shop:                                             # after the growth, the requests need 14 cores
     kind: service
     replicas: 5
+    client: {check: {every: 1s, failures: 2}}
     on:
       # The payment is on record before the bank hears of it, so it ends in the books even if its buyer leaves.
       pay:

@@ -8,6 +8,7 @@ components:
   gate:                                             # the peak keeps 50 cores busy
     kind: service
     replicas: 21                                    # two zones have 56 cores
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
     on:
       allow: [{call: buckets.take, on: {rate_limited: [{return: rate_limited}]}}]
   # One token bucket for each user. The shards are for the work, not for the memory.

@@ -5,10 +5,16 @@ name: Reference design
 
 entry: front
 components:
-  front: {kind: balancer, replicas: 3, cores: 2, to: [web.create, web.open]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 2
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [web.create, web.open]
   web:                                              # the link in the news keeps 64 cores busy
     kind: service
     replicas: 24
+    client: {check: {every: 1s, failures: 2}}
     on:
       create:
         - {call: ids.next, as: code}
@@ -22,4 +28,11 @@ components:
   # 36.5 TB need ten disks. A replica has each link before it is confirmed.
   links: {kind: sql, like: mysql, shards: 10, replicas: 2, replication: semi_sync}
   # A link never changes, so the cache needs no invalidation. The copies share the clicks of a hot link.
-  popular: {kind: cache, like: redis, replicas: 9, copies: 6, memory: 3GB, behind: {call: links.read}}
+  popular:
+    kind: cache
+    like: redis
+    replicas: 9
+    copies: 6
+    memory: 3GB
+    client: {check: {every: 1s, failures: 2}}
+    behind: {call: links.read}

@@ -5,10 +5,16 @@ name: Reference design
 
 entry: {upload: front, watch: front, tick: workers}
 components:
-  front: {kind: balancer, replicas: 3, cores: 1, to: [api.upload, api.watch]}
+  front:
+    kind: balancer
+    replicas: 3
+    cores: 1
+    client: {check: {every: 1s, failures: 2}}       # the servers of a dead zone refuse nothing, so callers check them
+    to: [api.upload, api.watch]
   api:                                              # the viral video keeps 41 cores busy
     kind: service
     replicas: 14
+    client: {check: {every: 1s, failures: 2}}
     holds:                                          # a video that is ready stays ready
       ready: {kind: cache, behind: {call: videos.read}}
     on:
@@ -25,6 +31,7 @@ components:
     kind: service
     replicas: 2
     cores: 1
+    client: {check: {every: 1s, failures: 2}}
     on:
       process:
         - for_each: 10

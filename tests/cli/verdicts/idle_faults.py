@@ -1,4 +1,4 @@
-"""idle_faults.py NAPKIN [CASE...]: a fault that changes nothing is named, and random faults keep their rate.
+"""idle_faults.py NAPKIN [CASE...]: a written fault happens in its manner, is weighed, or withholds MET.
 
 Each expected value follows from the arithmetic beside it.
 """
@@ -10,7 +10,7 @@ SOURCE = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "components"))
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stores"))
 
-from component_cases import fault, notices, poisson, service  # noqa: E402
+from component_cases import checked, fault, notices, poisson, service  # noqa: E402
 from store_cases import answer, check_cases, near, system, users, values  # noqa: E402
 
 KILLED, PAUSED, CUT = fault("kill", "web[0]", 1), fault("pause", "web[0]", 1), fault("partition", ["web", "api"], 1)
@@ -94,8 +94,70 @@ def plain_mtbf_is_a_mean(napkin):
         assert {event["until_ns"] - event["since_ns"] for event in ended} == {2 * 10**9}, mtbf
 
 
+def verdicts_with(napkin, components, timeline, objectives, **more):
+    result = checked(napkin, system(components, timeline, 5, objectives, **more))
+    return [one["verdict"] for one in result["expectations"]]
+
+
+def dead_place_is_silent(napkin):
+    """From 2s on, each third request goes to the dead server, and times out unless it is refused."""
+    web = service(3, view=[{"work": "1ms"}]) | {"machine": "box", "cores": 1, "balance": "round_robin"}
+    parts = {"users": users(30, "web.view", timeout="100ms"), "web": web}
+    places = {"regions": {"eu": {"zones": 3}}, "machines": {"box": {"vcpus": 2, "count": 3}}}
+    for event, share in ((fault("kill", "eu.zone[0]"), 1 / 3), (fault("kill", "box[0]"), 1 / 3),
+                         (fault("kill", "eu.zone[0]", power_fails=False), 0), (fault("kill", "web[0]"), 0)):
+        result = answer(napkin, system(parts, [event], 8, ["error_rate(view, 3s..7s) < 50%"], **places))
+        near(values(result)[0], share, 0.02)
+
+
+def idle_fault_withholds_what_it_could_turn(napkin):
+    parts = {"users": users(20, "web.pay"), "web": service(pay=[{"call": "bank.charge"}]),
+             "bank": service(charge=[{"wait": "20ms"}]), "others": users(20, "shop.view"),
+             "shop": service(view=[{"work": "1ms"}])}
+    objectives = ["failed(pay) == 0", "failed(view) == 0"]
+    assert verdicts_with(napkin, parts, [fault("slow", "bank", speed="10%")], objectives) == ["inconclusive", "met"]
+    assert verdicts_with(napkin, parts, [fault("slow", "bank", speed="10%")],
+                         ["failed(pay) == 0", "failed(pay, before 1s) == 0"]) == ["inconclusive", "met"]
+
+
+def fault_of_a_spare_is_survived(napkin):
+    """No request needs the fallback, the regions work on their own, and vector clocks ignore the time."""
+    view = [{"call": "db.put", "otherwise": [{"call": "spare.get"}]}]
+    parts = {"users": users(20, "web.view"), "web": service(view=view), "spare": service(get=[{"work": "1ms"}]),
+             "db": {"kind": "key_value", "versions": "vector_clock"},
+             "far_users": users(20, "far.get", region="west"), "far": service(get=[]) | {"region": "west"}}
+    for event in (fault("kill", "spare"), fault("slow", "spare", speed="10%"), fault("partition", ["web", "spare"]),
+                  fault("partition", ["east", "west"]), fault("step_clock", "db[0]", by="1s")):
+        assert verdicts_with(napkin, parts, [event], ["failed(view) == 0"],
+                             regions={"east": {}, "west": {}}) == ["met"], event
+
+
+ONE_SERVER = {"users": users(2, "web.view"), "web": service(view=[{"work": "1ms"}])}
+
+
+def absent_fault_is_weighed(napkin):
+    """The server is down for 1h of 25h, which is 4%."""
+    parts = ONE_SERVER | {"users": users(100, "web.view")}
+    assert verdicts_with(napkin, parts, [{"kill": "web", "mtbf": "1d", "mttr": "1h"}],
+                         ["availability(view) > 97%", "availability(view) > 90%", "max(view) < 1s"]
+                         ) == ["inconclusive", "met", "inconclusive"]
+
+
+def month_has_the_random_faults_of_the_timeline(napkin):
+    """The server fails for 1h of 25h. The rate in planning.faults, 1h of 100h, wins over a kill."""
+    for event, rates, share in (({"kill": "web"}, {}, 1 / 25), ({"fail": "web[0]"}, {}, 1 / 25),
+                                ({"kill": "web"}, {"web": {"mtbf": "99h", "mttr": "1h"}}, 1 / 100)):
+        file = system(ONE_SERVER, [event | {"mtbf": "1d", "mttr": "1h"}], 5, ["availability(view) > 99.9%"],
+                      planning={"faults": rates | {"zone": {"mtbf": "0s"}}})
+        month = answer(napkin, file, "plan --availability -j1")
+        assert month["verdict"] == "missed", month
+        near(1 - month["operations"][0]["availability"], share, share / 20)
+
+
 CASES = (each_fault_has_a_case, idle_fault_is_no_survived_fault, fault_is_judged_in_its_own_time,
-         fault_is_judged_by_its_own_effect, fault_of_no_size_is_idle, plain_mtbf_is_a_mean)
+         fault_is_judged_by_its_own_effect, fault_of_no_size_is_idle, plain_mtbf_is_a_mean, dead_place_is_silent,
+         idle_fault_withholds_what_it_could_turn, fault_of_a_spare_is_survived, absent_fault_is_weighed,
+         month_has_the_random_faults_of_the_timeline)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))

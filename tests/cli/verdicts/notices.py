@@ -207,7 +207,6 @@ class Notices(Case):
         for code, scenario, *settings in (
                 ("unfilled_cache", WEB, memo, "web.on.view=[{call: memo.get}]"), ("constant_key", WEB, "users.key=1M"),
                 ("missing_recipients", ROOM, "ws.users=50", "ws.connected=50"), ("leak", WEB, LEAK),
-                ("unjudged", WEB, "timeline=[{kill: web, mtbf: 30d, mttr: 10s}]"),
                 ("unfinished", WEB, "timeline=[{at: 5s, do: web.roll, with: {start_up: 1h}}]")):
             with self.subTest(code):
                 self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
@@ -305,7 +304,7 @@ expect: ["p90(publish, before 10s) < 1s", "p90(publish, after 10s) < 1s"]
 class UsualGuesses(Case):
     def test_a_crash_does_not_last_until_a_restart(self):
         events = 'timeline=[{at: 1s, VERB: "web[0]"}, {at: 2s, restart: "web[0]"}]'
-        self.assertEqual(self.notices(None, WEB, events.replace("VERB", "crash"))["unjudged"], "doubt")
+        self.assertEqual(self.notices(None, WEB, events.replace("VERB", "crash"))["unjudged"], "invalid")
         self.assertNotIn("unjudged", self.notices(None, WEB, events.replace("VERB", "kill")))
 
     def test_users_in_step_get_a_notice(self):

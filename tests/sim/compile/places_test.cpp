@@ -54,8 +54,10 @@ run: {duration: 1.0001s}
 }
 
 TEST(Places, OutliveARegionOrAZoneWithTheirName) {
-  for (const std::string fault :
-       {"kill: east", "kill: east, power_fails: true", "isolate: east", "kill: \"east.zone[0]\""}) {
+  for (const std::string fault : {"kill: east",
+                                  "kill: east, power_fails: false",
+                                  "isolate: east",
+                                  "kill: \"east.zone[0]\""}) {
     const Outcome outcome = run(world(R"(components:
   users: {kind: clients, arrivals: {constant: 100/s},
           requests: [{call: names.get, share: 50%}, {call: names.put, share: 50%}]}

@@ -90,7 +90,8 @@ components:
   web: {kind: service, eject_for: 0s, machine: box, on: {get: [{work: 1ms}]}}
   api: {kind: service, eject_for: 0s, machine: box, on: {put: [{work: 1ms}]}}
 run: {duration: 10.05s}
-timeline: [{at: 2.05s, kill: "box[0]", for: 1s}, {at: 5.05s, kill: "box[1]", for: 1s}]
+timeline: [{at: 2.05s, kill: "box[0]", for: 1s, power_fails: false},
+           {at: 5.05s, kill: "box[1]", for: 1s}]
 )");
   EXPECT_EQ(outcome.failed("get"), 10);
   EXPECT_EQ(outcome.failed("put"), 10);

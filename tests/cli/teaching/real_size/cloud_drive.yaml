@@ -9,6 +9,7 @@
       block_servers:
         kind: service
         replicas: 7
+        client: {check: {every: 1s, failures: 2}}
         on:
           save:
             - &split {call: splitter.split, as: blocks}
@@ -34,7 +35,7 @@
             - &others {call: sharing.devices_of, as: others}
             - &list {call: news.add, keys: others}
             - &push {call: sockets.push, keys: others, ignore_failure: true}
-      recent: {kind: cache, replicas: 3, cores: 1, lease: 1s, behind: {call: files.read}}
+      recent: {kind: cache, replicas: 3, cores: 1, lease: 1s, behind: {call: files.read}, client: {check: {every: 1s, failures: 2}}}
       events: {kind: queue, brokers: 3, replicas: 3, cores: 1, consumers: [{call: api.tell, workers: 50, in_order: false, attempts: 4000}]}
       sockets: {protocol: long_polling}
 - about: A device that returns reads the histories of its files

@@ -59,6 +59,14 @@
   change:
     components:
       outbox: {partitions: 256, consumers: [{call: senders.send, workers: 400, group: {session_timeout: 3s}, attempts: 20}]}
+- about: Nobody checks the servers of a silent zone
+  corrected: true
+  round: zone
+  verdict: missed
+  search: false
+  says: kept calling
+  hint: dead zone is silent
+  change: {components: {front: {client: null}, api: {client: null}}}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: api, components: {front: null}}}
 - about: A queue that holds only the backlog of the small run
   corrected: true
@@ -96,4 +104,4 @@
   says: but not shown
   hint: ""
   search: false
-  change: {components: {outbox: {flush_every: 1s, page_cache: false}}}
+  change: {components: {outbox: {flush_every: 1s}}}

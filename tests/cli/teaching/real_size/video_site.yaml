@@ -28,7 +28,9 @@
             - branch: [{when: done.count == 10, steps: [{call: finished.publish}]}, {steps: []}]
           complete: [{call: cdn.release}, {call: videos.write, value: 1}, {call: recent.delete}]
       progress: {kind: lists, replicas: 2, replication: semi_sync, cores: 1}
-      recent: {kind: cache, like: redis, replicas: 3, copies: 3, memory: 3GB, ttl: 2s, behind: {call: videos.read}}
+      recent:
+        {kind: cache, like: redis, replicas: 3, copies: 3, memory: 3GB, ttl: 2s, behind: {call: videos.read},
+         client: {check: {every: 1s, failures: 2}}}
 - about: The design of the worked interview, whose workers take the tasks of a graph from a scheduler
   round: all
   verdict: met

@@ -246,7 +246,7 @@ components:
   bank: {kind: service, on: {charge: [{work: 1ms}]})" +
                keys + R"(}
 run: {duration: 10s}
-timeline: [{at: 5020ms, kill: "us.zone[0]"}]
+timeline: [{at: 5020ms, kill: "us.zone[0]", power_fails: false}]
 )")
         .failed("pay");
   };

@@ -18,7 +18,7 @@ components:
   users: {{kind: clients, arrivals: {{constant: 10/s}}, calls: it.{}}}
   it: {{fail_over_after: 2s, {}}}
 run: {{duration: 40s}}
-timeline: [{{at: 5s, kill: "eu.zone[{}]"}}]
+timeline: [{{at: 5s, kill: "eu.zone[{}]", power_fails: false}}]
 )",
                          zones,
                          call,

@@ -53,8 +53,8 @@ TEST(KeyValueRegions, EachRegionHasItsShareOfTheCopies) {
 }
 
 TEST(KeyValueRegions, OneRegionAnswersAloneWhenTheOtherIsLost) {
-  for (const char* const fault : {"kill: east",
-                                  "kill: east, power_fails: true",
+  for (const char* const fault : {"kill: east, power_fails: false",
+                                  "kill: east",
                                   "isolate: east",
                                   "partition: [east, west]"}) {
     SCOPED_TRACE(fault);
@@ -68,7 +68,8 @@ TEST(KeyValueRegions, OneRegionAnswersAloneWhenTheOtherIsLost) {
 }
 
 TEST(KeyValueRegions, CallersWithoutANodeInTheirRegionCallAnotherOne) {
-  const Outcome outcome = in_two_regions(kTwoCopiesInEach, "[{at: 5s, kill: east}]");
+  const Outcome outcome =
+      in_two_regions(kTwoCopiesInEach, "[{at: 5s, kill: east, power_fails: false}]");
   EXPECT_EQ(outcome.operation("get_east").failures.total(7s, 20s), 0);
   EXPECT_GT(outcome.max_ms("get_east"), 60);
   const Outcome west_only = in_two_regions("region: west");
@@ -85,8 +86,8 @@ TEST(KeyValueRegions, ARegionThatIsBackGetsWhatItMissed) {
 }
 
 TEST(KeyValueRegions, TheNumberOfNodesInEachRegionCanBeWritten) {
-  const Outcome outcome =
-      in_two_regions("regions: {east: 3, west: 1}, n: 2, r: 1, w: 1", "[{at: 0s, kill: west}]");
+  const Outcome outcome = in_two_regions("regions: {east: 3, west: 1}, n: 2, r: 1, w: 1",
+                                         "[{at: 0s, kill: west, power_fails: false}]");
   EXPECT_EQ(outcome.component("kv").instances.size(), 4);
   EXPECT_GT(outcome.min_ms("get_west"), 60);
   const auto mistakes = [](const std::string& regions) {

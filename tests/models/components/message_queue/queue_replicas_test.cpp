@@ -150,7 +150,7 @@ run: {duration: 5min}
 
 TEST(QueueWithReplicas, LosesNoMessageWithARegion) {
   const std::string copies = "partitions: 2, replicas: 2, fail_over_after: 1s, control: provider";
-  const std::string timeline = "[{at: 5s, kill: east, for: 5s}]";
+  const std::string timeline = "[{at: 5s, kill: east, for: 5s, power_fails: false}]";
   for (const std::string group : {"", ", group: {session_timeout: 1s, commit_every: 200ms}"}) {
     const Outcome outcome = queue_in_two_regions(copies, group, timeline);
     EXPECT_EQ(outcome.value("lost(mail)"), 0);

@@ -45,7 +45,7 @@ TEST(PushRegions, HoldTheUsersOfTheNearestPlaceAndPassPushesOn) {
 
 TEST(PushRegions, TakeTheUsersOfADeadRegionWithTheirMissedMessages) {
   for (const std::string keys : {"", ", protocol: long_polling"}) {
-    for (const std::string fault : {"", ", power_fails: true", ", for: 15s"}) {
+    for (const std::string fault : {", power_fails: false", "", ", power_fails: false, for: 15s"}) {
       // Only heartbeats show a power failure. The default ones need more than the checker allows.
       const Outcome outcome =
           chat(keys + ", client: {check: {every: 1s}}", "[{at: 5s, kill: east" + fault + "}]");
@@ -91,7 +91,7 @@ components:
          deliver: phones.deliver,
          reconnect_after: 1h}
 run: {duration: 20s}
-timeline: [{at: 0s, kill: east}]
+timeline: [{at: 0s, kill: east, power_fails: false}]
 )");
   EXPECT_NEAR(outcome.operation("push").tally.error_ratio(), 0.25, 0.03);
 }
