@@ -237,7 +237,8 @@ Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const S
                       : std::vector<Profile::Work>{{work}},
          .shard_key = operation.any_server ? ShardKey::kNone : ShardKey::kKey,
          .returns_list = operation.returns_list(),
-         .asked_share = 1 / static_cast<double>(plan.id_range.ids)});
+         .asked_share = 1 / static_cast<double>(plan.id_range.ids),
+         .may_find_nothing = !operation.always_finds});
     if (operation.logged) {
       planner.writes.push_back(operation.name);
     }

@@ -28,7 +28,8 @@ struct OperationInfo {
   bool any_server = false;  ///< any server can answer; otherwise the key of the request decides
   /// Keys with the same result are on the same server; null: each key has its own place.
   std::uint64_t (*placed_by)(std::uint64_t key) = nullptr;
-  bool logged = true;  ///< its changes must survive a crash
+  bool logged = true;         ///< its changes must survive a crash
+  bool always_finds = false;  ///< it never answers "not found"
 
   [[nodiscard]] bool returns_list() const {
     return result == Result::kList || result == Result::kNewestFirst;
@@ -78,6 +79,12 @@ class Operations {
     /// It changes nothing, or nothing that must survive a crash. So it does not wait for the disk.
     Row& unlogged() {
       operation_.logged = false;
+      return *this;
+    }
+
+    /// It never answers "not found", so a cache in front of it can start settled.
+    Row& always_finds() {
+      operation_.always_finds = true;
       return *this;
     }
 

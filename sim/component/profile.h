@@ -258,6 +258,8 @@ struct Profile {
     /// A formula decides how long it works or how often it repeats steps.
     bool has_open_amounts = false;
     std::uint64_t stated_rows = 0;  ///< With `locks_row`, the keys below this number have a row.
+    /// A condition, or data that `rows` does not describe, decides whether it succeeds.
+    bool may_find_nothing = false;
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);

@@ -25,6 +25,8 @@ struct CacheUse {
   bool is_checked = false;
   /// By band, the share of the keys that it cannot keep, because its store lacks them.
   std::optional<std::vector<double>> lacking{};
+  std::optional<std::vector<double>> kept_missing{};  ///< the same, if it keeps that they lack
+  bool lacks_unknown_keys = false;
   bool may_gain_rows = false;  ///< writes may add these keys to the store
   double default_reads = 0;
   double user_reads = 0;
@@ -81,6 +83,18 @@ struct CacheUse {
                    (all.fills == 0 && unknown.writes > kFew * all.writes)
                ? Obstacle::kKeys
                : Obstacle::kNone;
+  }
+
+  /// The reason why a cache whose misses are known cannot start settled.
+  [[nodiscard]] Obstacle obstacle_of_contents(const ScenarioPlan::Part& part,
+                                              bool has_unknown_policy) const {
+    return has_telling_values                   ? Obstacle::kValues
+           : is_checked                         ? Obstacle::kChecked
+           : has_unknown_sizes                  ? Obstacle::kSizes
+           : has_unknown_policy                 ? Obstacle::kPolicy
+           : lacks_unknown_keys                 ? Obstacle::kAbsent
+           : part.plan.profile.starts_on_demand ? Obstacle::kStarts
+                                                : Obstacle::kNone;
   }
 };
 
@@ -176,6 +190,40 @@ const Traffic::Operation* needed_read(const Traffic& traffic,
     }
   }
   return nullptr;
+}
+
+/// True if `operation` may never succeed for some keys, and the arithmetic does not know which.
+bool lacks_unknown_keys(const Traffic& traffic,
+                        const Traffic::Operation& operation,
+                        int depth = 0) {
+  constexpr int kCalleesMax = 4;
+  constexpr double kFailuresMax = 0.25;
+  const Profile::Operation& own = *operation.profile;
+  if (own.may_find_nothing || own.fail_share + own.missing_share > kFailuresMax ||
+      std::ranges::any_of(own.held_calls, &Profile::Call::needs_row)) {
+    return true;
+  }
+  if (const Traffic::Cache* const cache = traffic.find_cache(*operation.part, "");
+      cache != nullptr && own.name == "get" && !cache->profile->reads_through) {
+    return true;
+  }
+  return depth < kCalleesMax &&
+         std::ranges::any_of(
+             operation.callees,
+             [&](const Traffic::Callee& callee) {
+               return (own.forwards_reply || own.calls[callee.call].needs_row) &&
+                      lacks_unknown_keys(
+                          traffic, traffic.operations()[callee.operation], depth + 1);
+             });
+}
+
+/// Takes the keys that its store lacks from the first contents of a cache that keeps "not found".
+void leave_out_keys(const std::vector<double>& absent, SettledCache& contents) {
+  for (std::size_t index = 0; index < contents.bands.size(); ++index) {
+    SettledCache::Band& band = contents.bands[index];
+    contents.objects -= absent[index] * band.keys * band.present;
+    band.keys *= 1 - absent[index];
+  }
 }
 
 class CacheBalancer {
@@ -318,18 +366,28 @@ class CacheBalancer {
     }
     if (cache.profile->reads_through) {
       use.add(&BandDemand::fills, keys, per_second);
-      use.lacking = cache.profile->missing_seconds > 0 ? std::nullopt : flows_.lacking(called);
+      (cache.profile->missing_seconds > 0 ? use.kept_missing : use.lacking) =
+          flows_.lacking(called);
       use.may_gain_rows = use.lacking.has_value();
     }
-    const bool needs_row = cache.profile->reads_through
-                               ? cache.profile->missing_seconds == 0
-                               : call.needs_row && call.key == call.chance.after.back().key;
-    if (const auto* const read =
-            needs_row && !use.lacking ? needed_read(traffic_, called) : nullptr) {
-      constexpr double kFew = 0.01;
+    if (cache.profile->reads_through ||
+        (call.needs_row && call.key == call.chance.after.back().key)) {
+      add_absent_keys(called, keys, cache);
+    }
+  }
+
+  /// The cache gets an object only if this operation finds its key.
+  void add_absent_keys(const Traffic::Operation& called,
+                       const KeyMix& keys,
+                       const Traffic::Cache& cache) {
+    constexpr double kFew = 0.01;
+    CacheUse& use = use_of(cache);
+    use.lacks_unknown_keys = use.lacks_unknown_keys || lacks_unknown_keys(traffic_, called);
+    auto& known = cache.profile->missing_seconds > 0 ? use.kept_missing : use.lacking;
+    if (const Traffic::Operation* const read = known ? nullptr : needed_read(traffic_, called)) {
       const std::vector<double> absent = flows_.lacking(*read).value();
       if (std::inner_product(absent.begin(), absent.end(), keys.shares.begin(), 0.0) > kFew) {
-        use.lacking = absent;
+        known = absent;
       }
     }
   }
@@ -453,13 +511,11 @@ class CacheBalancer {
     // The first objects take their room until they are used, and a cache that does not evict would
     // refuse new ones meanwhile.
     const bool may_refuse = !profile.evicts && 2 * balance.contents.objects > room;
-    cache.obstacle = use.has_telling_values                      ? Obstacle::kValues
-                     : use.is_checked                            ? Obstacle::kChecked
-                     : use.has_unknown_sizes                     ? Obstacle::kSizes
-                     : has_unknown_contents || may_refuse        ? Obstacle::kPolicy
-                     : cache.part->plan.profile.starts_on_demand ? Obstacle::kStarts
-                                                                 : Obstacle::kNone;
+    cache.obstacle = use.obstacle_of_contents(*cache.part, has_unknown_contents || may_refuse);
     if (cache.obstacle == Obstacle::kNone && !is_static) {
+      if (use.kept_missing) {
+        leave_out_keys(*use.kept_missing, balance.contents);
+      }
       balance.contents.name = profile.name;
       balance.contents.objects /= shards;
       balance.contents.object_bytes =

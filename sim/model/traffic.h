@@ -86,6 +86,7 @@ class Traffic {
       kSizes,    ///< likewise
       kPolicy,   ///< which objects it keeps when it is full
       kChecked,  ///< its values, which a checker compares with the writes of the run
+      kAbsent,   ///< which keys its store has
       kStarts,   ///< how long the instances that hold it live
     };
 

@@ -25,6 +25,7 @@ std::string obstacle_text(Traffic::Cache::Obstacle obstacle) {
          : obstacle == Obstacle::kSizes   ? "a formula gives the sizes of its objects"
          : obstacle == Obstacle::kPolicy  ? "only a run shows what its policy keeps"
          : obstacle == Obstacle::kChecked ? "a checker expects only values that the run has written"
+         : obstacle == Obstacle::kAbsent  ? "only a run shows which keys its store has"
          : obstacle == Obstacle::kStarts  ? "its instances start on demand"
          : obstacle == Obstacle::kDevices ? "each user has one"
                                           : "only a run shows its requests";

@@ -389,6 +389,9 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
           step.fail.value_or(step.finish.value_or(step.respond.value_or(Status::kOk)));
       result != Status::kOk) {
     (result == Status::kNotFound ? sum.missing_share : sum.fail_share) += reach.times;
+    sum.may_find_nothing =
+        sum.may_find_nothing ||
+        (result == Status::kNotFound && reach.chance.times == 0 && !reach.chance.is_rare);
   }
   if (step.respond || step.finish) {
     add_reply(step, reach, sum);

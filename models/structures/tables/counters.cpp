@@ -100,6 +100,7 @@ void declare(Operations<Counters>& operations) {
       .returns(Result::kNumber)
       .help("lowers the counter of the key; conflict if it would fall below 0");
   operations.add("read", &Counters::read)
+      .always_finds()
       .unlogged()
       .returns(Result::kNumber)
       .help("returns the value of the counter of the key");
