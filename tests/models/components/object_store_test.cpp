@@ -72,7 +72,7 @@ places: {boston: {latency: {east: 10ms}}, paris: {latency: {east: 45ms}}}
 components:
   users: {kind: clients, arrivals: {constant: 1k/s}, calls: edge.get,
           key: {uniform: {low: 0, high: 20}}}
-  edge: {kind: cdn, origin: files.get}
+  edge: {kind: cdn, warm: empty, origin: files.get}
   files: {kind: object_store, objects: 20, bytes: 100kB}
 run: {duration: 10s}
 timeline: [{at: 3s, kill: east}]

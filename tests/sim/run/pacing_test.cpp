@@ -20,7 +20,7 @@ components:
     kind: service
     cores: 1
     on: {get: [{work: {exponential: 10ms}}, {call: near.get}, {call: ring.put}, {call: jobs.publish}]}
-  near: {kind: cache, behind: {call: rows.read}}
+  near: {kind: cache, warm: empty, behind: {call: rows.read}}
   ring: {kind: key_value, nodes: 3}
   jobs: {kind: queue, brokers: 3, replicas: 3, consumers: [{call: rows.write, workers: 8, attempts: 1}]}
   rows: {kind: sql, replicas: 2, fail_over_after: 2s}

@@ -77,7 +77,8 @@ std::vector<Trouble> storms() {
        "front.get"},
       {"ACacheReadsThroughToItsReader",
        kInstantNetwork + users(kOne) + service("a", always("{call: cache.get}")) +
-           "  cache: {kind: cache, get: 0s, behind: {call: a.get}, " + kInstant + "}\n" + kTightRun,
+           "  cache: {kind: cache, warm: empty, get: 0s, behind: {call: a.get}, " + kInstant +
+           "}\n" + kTightRun,
        "stopped by",
        "a.get"},
   };

@@ -37,7 +37,7 @@ TEST(Timeout, OfAnyOtherCallerLeavesTheFurtherCallsOfTheRequest) {
   for (const std::string front :
        {"{kind: balancer, to: [web.get], timeout: 100ms}",
         "{kind: limiter, to: [web.get], limit: 100, timeout: 100ms}",
-        "{kind: cache, behind: {call: web.get, timeout: 100ms}}",
+        "{kind: cache, warm: empty, behind: {call: web.get, timeout: 100ms}}",
         "{kind: service, on: {get: [{call: web.get, timeout: 100ms}]}}",
         "{kind: service, on: {get: [{parallel: [{call: web.get, timeout: 100ms}]}]}}"}) {
     const Outcome outcome = run_behind(users_of("front.get", "timeout: 1s") + "  front: " + front);

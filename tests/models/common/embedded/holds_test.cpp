@@ -129,7 +129,8 @@ expect: ["rate(posts.read) < 1/s"]
 }
 
 TEST(Holds, ACacheInEachReplicaReadsWhatIsBehindIt) {
-  const std::string holds = "holds: {near: {kind: cache, ttl: 1s, behind: {call: posts.read}}}, ";
+  const std::string holds =
+      "holds: {near: {kind: cache, warm: empty, ttl: 1s, behind: {call: posts.read}}}, ";
   const std::string check =
       "branch: [{when: post != 7, steps: [{fail: unavailable}]}, {steps: []}]";
   const Outcome with = near_cache(holds, "{call: near.get, as: post}, {" + check + "}");

@@ -10,7 +10,7 @@ Outcome read_through(const std::string& keys,
   return run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: cache.get, users: 100}
-  cache: {kind: cache, get: 100us, put: 100us, behind: {call: db.read}, )" +
+  cache: {kind: cache, warm: empty, get: 100us, put: 100us, behind: {call: db.read}, )" +
              keys + R"(}
   db: {kind: sql, read: 5ms}
 run: {)" + run_keys +
@@ -41,7 +41,7 @@ TEST(Cache, ForgetsAfterTheTimeToLive) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: cache.get, users: 1}
-  cache: {kind: cache, ttl: 995ms, behind: {call: db.read}}
+  cache: {kind: cache, warm: empty, ttl: 995ms, behind: {call: db.read}}
   db: {kind: sql, read: 1ms}
 run: {duration: 20.05s}
 )");
@@ -60,7 +60,7 @@ TEST(Cache, AnActionClearsItAndItFillsAgain) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: cache.get, users: 100}
-  cache: {kind: cache, replicas: 2, behind: {call: db.read}}
+  cache: {kind: cache, warm: empty, replicas: 2, behind: {call: db.read}}
   db: {kind: sql, read: 1ms}
 run: {duration: 30.05s}
 timeline: [{at: 20s, do: cache.clear}]
@@ -139,7 +139,7 @@ components:
       change:
         - {call: db.write}
         - {call: cache.delete}
-  cache: {kind: cache, get: 100us, put: 100us, capacity: 1k}
+  cache: {kind: cache, warm: empty, get: 100us, put: 100us, capacity: 1k}
   db: {kind: sql, read: 5ms}
 )";
 
@@ -156,7 +156,7 @@ components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: api.go, users: 1}
   api: {kind: service, on: {go: [{call: cache.put}, {call: cache.get}, {call: cache.delete},
                                  {call: cache.get}]}}
-  cache: {kind: cache}
+  cache: {kind: cache, warm: empty}
 run: {duration: 10.05s}
 )");
   EXPECT_EQ(outcome.value("hit_ratio(cache)"), 0.5);

@@ -8,7 +8,8 @@ using testing::HasSubstr;
 
 /// A hundred pages of 1 kB, read in turn, in a cache for ten of them or for all.
 Outcome read_pages(const std::string& keys, const std::string& expect, bool is_held) {
-  const std::string cache = "near: {kind: cache, " + keys + ", behind: {call: db.read}}";
+  const std::string cache =
+      "near: {kind: cache, warm: empty, " + keys + ", behind: {call: db.read}}";
   return run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, users: 100, calls: web.page}
@@ -61,7 +62,8 @@ run: {duration: 20.005s}
 }
 
 TEST(CacheMeasures, OutliveACrash) {
-  const std::string cache = "holds: {near: {kind: cache, capacity: 10, behind: {call: db.read}}}";
+  const std::string cache =
+      "holds: {near: {kind: cache, warm: empty, capacity: 10, behind: {call: db.read}}}";
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, users: 100, calls: web.page}

@@ -15,7 +15,7 @@ Outcome front_page(const std::string& keys) {
   return run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 1k/s}, calls: cache.get, users: 1}
-  cache: {kind: cache, ttl: 1s, behind: {call: db.read}, )" +
+  cache: {kind: cache, warm: empty, ttl: 1s, behind: {call: db.read}, )" +
              keys + R"(}
   db: {kind: sql, cores: 1k, read: 100ms}
 run: {duration: 10s}
@@ -52,7 +52,7 @@ components:
       view:
         - call: cache.get
           not_found: [{branch: [{when: now < 1s, steps: [{fail: unavailable}]}, {steps: [{call: cache.put}]}]}]
-  cache: {kind: cache, lease: 5s}
+  cache: {kind: cache, warm: empty, lease: 5s}
 run: {duration: 20s}
 )");
   EXPECT_GE(outcome.completed("view"), 150);  // all from then on
@@ -63,7 +63,7 @@ TEST(CacheProtection, TheNextReaderGetsTheLeaseOfOneWhoIsGone) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: cache.get, users: 1, timeout: 100s}
-  cache: {kind: cache, lease: 500ms}
+  cache: {kind: cache, warm: empty, lease: 500ms}
 run: {duration: 10s}
 )");
   EXPECT_EQ(outcome.completed("get"), 20);
@@ -85,7 +85,7 @@ components:
         - {call: cache.get, as: found}
         - branch: [{when: found < 1, steps: [{fail: unavailable}]}, {steps: []}]
       read: [{call: db.read, as: found}, {wait: 100ms}, {return: ok, value: found}]
-  cache: {kind: cache, behind: {call: api.read}, )" +
+  cache: {kind: cache, warm: empty, behind: {call: api.read}, )" +
                keys + R"(}
   db: {kind: counters, by: value}
 run: {duration: 12s}
@@ -101,7 +101,7 @@ TEST(CacheProtection, CachedNullsAnswerForTheStore) {
     const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: cache.get, users: 1}
-  cache: {kind: cache, ttl: 1h, behind: {call: names.contains}, )" +
+  cache: {kind: cache, warm: empty, ttl: 1h, behind: {call: names.contains}, )" +
                                 keys + R"(}
   names: {kind: members}
 run: {duration: 10s}
@@ -119,7 +119,7 @@ TEST(CacheProtection, JitterSpreadsTheExpiryOfWhatWasStoredTogether) {
     const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10k/s}, calls: cache.get, users: 1000}
-  cache: {kind: cache, ttl: 10s, behind: {call: db.read}, )" +
+  cache: {kind: cache, warm: empty, ttl: 10s, behind: {call: db.read}, )" +
                                 keys + R"(}
   db: {kind: sql, cores: 100, read: 1ms}
 run: {duration: 25s}
@@ -141,7 +141,7 @@ TEST(CacheProtection, AStaleObjectIsBetterThanWaitingOrAFailure) {
     return run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: cache.get, users: 1}
-  cache: {kind: cache, ttl: 1s, behind: {call: db.read}, )" +
+  cache: {kind: cache, warm: empty, ttl: 1s, behind: {call: db.read}, )" +
                keys + R"(}
   db: {kind: sql}
 run: {duration: 10s}

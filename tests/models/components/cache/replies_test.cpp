@@ -32,9 +32,9 @@ components:
 }
 
 TEST(CacheReplies, AreTheListsThatTheStoreReturned) {
-  const std::string cache = "near: {kind: cache, behind: {call: web.read}}";
+  const std::string cache = "near: {kind: cache, warm: empty, behind: {call: web.read}}";
   const std::string copies =
-      "near: {kind: cache, copies: 2, replicas: 3, behind: {call: web.read}}";
+      "near: {kind: cache, warm: empty, copies: 2, replicas: 3, behind: {call: web.read}}";
   for (const Outcome& outcome : {read_friends("holds: {" + cache + "}", ""),
                                  read_friends("", "  " + cache + "\n"),
                                  read_friends("", "  " + copies + "\n")}) {
@@ -46,7 +46,7 @@ TEST(CacheReplies, AreTheListsThatTheStoreReturned) {
 
 TEST(CacheReplies, AreTheListsAndVersionsThatCallersPut) {
   for (const bool is_held : {false, true}) {
-    const std::string cache = "near: {kind: cache}";
+    const std::string cache = "near: {kind: cache, warm: empty}";
     const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: web.go, users: 1}
@@ -100,7 +100,7 @@ components:
         - {call: lists.newest, as: list}
         - {wait: 20ms}
         - {return: ok, value: list}
-  near: {kind: cache, replicas: 2, copies: 2, lease: 1s, behind: {call: web.read}}
+  near: {kind: cache, warm: empty, replicas: 2, copies: 2, lease: 1s, behind: {call: web.read}}
   lists: {kind: lists}
   looks: {kind: counters}
 run: {duration: 2.02s}
@@ -117,14 +117,14 @@ components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: web.go, users: 100}
   web:
     kind: service
-    holds: {near: {kind: cache, behind: {call: store.get}}}
+    holds: {near: {kind: cache, warm: empty, behind: {call: store.get}}}
     on:
       go:
         - {call: near.get, as: first}
         - {call: cache.get, as: second}
         - {call: name.get, as: third}
         - {for_each_of: [first, second, third], steps: [{call: looks.add}]}
-  cache: {kind: cache, behind: {call: name.get}}
+  cache: {kind: cache, warm: empty, behind: {call: name.get}}
   name: {kind: dns, to: [store.get]}
   store: {kind: key_value, nodes: 10, rows: 1k}
   looks: {kind: counters}
@@ -151,7 +151,7 @@ components:
         - {call: orders.write, key: 2, value: 7}
         - {call: orders.scan, keys: [1, 2], as: rows}
         - {for_each_of: rows, steps: [{call: looks.add, key: item}]}
-  cache: {kind: cache, replicas: 3, behind: {call: lists.newest}}
+  cache: {kind: cache, warm: empty, replicas: 3, behind: {call: lists.newest}}
   lists: {kind: lists}
   orders: {kind: sql, shards: 3, tables: {orders: {sorted: true}}}
   looks: {kind: counters}

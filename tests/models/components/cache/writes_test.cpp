@@ -12,7 +12,7 @@ Outcome with_writer(const std::string& behind,
 components:
   writer: {kind: clients, arrivals: {constant: 10/s}, calls: cache.)" +
              put + R"(, users: 1}
-  cache: {kind: cache, behind: {call: db.read, write: db.write, )" +
+  cache: {kind: cache, warm: empty, behind: {call: db.read, write: db.write, )" +
              behind + R"(}}
   db: {kind: sql, read: 5ms, write: 20ms}
 run: {duration: 10.05s}
@@ -55,7 +55,7 @@ TEST(CacheWrites, AStoreThatWasDownGetsTheNewestValueLater) {
   const Outcome outcome = run(R"(
 components:
   writer: {kind: clients, arrivals: {constant: 10/s}, calls: cache.put, users: 10}
-  cache: {kind: cache, behind: {call: db.read, write: db.write, write_back: 500ms}}
+  cache: {kind: cache, warm: empty, behind: {call: db.read, write: db.write, write_back: 500ms}}
   db: {kind: sql, write: 1ms}
 run: {duration: 20s}
 timeline: [{at: 5s, kill: db, for: 5s}]
@@ -69,7 +69,7 @@ TEST(CacheWrites, MemoryInBytesHoldsAsManyObjectsAsFit) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: cdn.get, users: 100}
-  cdn: {kind: cache, memory: 100MB, transfer_price: $0.02, behind: {call: origin.get, timeout: 9s}}
+  cdn: {kind: cache, warm: empty, memory: 100MB, transfer_price: $0.02, behind: {call: origin.get, timeout: 9s}}
   origin: {kind: service, bandwidth: 1Tbps, on: {get: [{return: ok, bytes: 10MB}]}}
 run: {duration: 10s}
 )");
@@ -83,7 +83,7 @@ TEST(CacheWrites, ANewServerTakesOnlyItsShareOfTheKeysOnARing) {
     const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10k/s}, calls: cache.get, users: 1000}
-  cache: {kind: cache, replicas: 5, behind: {call: db.read}, shard_by: )" +
+  cache: {kind: cache, warm: empty, replicas: 5, behind: {call: db.read}, shard_by: )" +
                                 method + R"(}
   db: {kind: sql, cores: 100, read: 1ms}
 run: {duration: 10s}
@@ -101,7 +101,7 @@ std::int64_t reads_with_copies(int copies) {
   return run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 1k/s}, calls: cache.get, users: 100}
-  cache: {kind: cache, replicas: 4, behind: {call: db.read}, copies: )" +
+  cache: {kind: cache, warm: empty, replicas: 4, behind: {call: db.read}, copies: )" +
              std::to_string(copies) + R"(}
   db: {kind: sql, read: 1ms}
 run: {duration: 20s}
@@ -119,7 +119,7 @@ TEST(CacheCopies, ShareTheReadsOfAPopularObject) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 1k/s}, calls: cache.get, users: 1}
-  cache: {kind: cache, replicas: 4, copies: 4, behind: {call: db.read}}
+  cache: {kind: cache, warm: empty, replicas: 4, copies: 4, behind: {call: db.read}}
   db: {kind: sql}
 run: {duration: 10s}
 )");
@@ -144,7 +144,7 @@ components:
         - {call: cache.delete}
         - {wait: 2ms}
         - {call: cache.get, on: {ok: [{fail: unavailable}]}}
-  cache: {kind: cache, replicas: 3, copies: 3}
+  cache: {kind: cache, warm: empty, replicas: 3, copies: 3}
 run: {duration: 20s}
 )");
   EXPECT_EQ(outcome.failed("go"), 0);
