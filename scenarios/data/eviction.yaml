@@ -31,14 +31,14 @@ components:
             - {call: two_q.get}
             - {call: s3_fifo.get}
             - {call: sieve.get}
-  lru: {kind: cache, policy: lru, capacity: "{capacity}", behind: {call: rows.read}}
-  fifo: {kind: cache, policy: fifo, capacity: "{capacity}", behind: {call: rows.read}}
-  clock: {kind: cache, policy: clock, capacity: "{capacity}", behind: {call: rows.read}}
-  lfu: {kind: cache, policy: lfu, capacity: "{capacity}", behind: {call: rows.read}}
-  arc: {kind: cache, policy: arc, capacity: "{capacity}", behind: {call: rows.read}}
-  two_q: {kind: cache, policy: 2q, capacity: "{capacity}", behind: {call: rows.read}}
-  s3_fifo: {kind: cache, policy: s3_fifo, capacity: "{capacity}", behind: {call: rows.read}}
-  sieve: {kind: cache, policy: sieve, capacity: "{capacity}", behind: {call: rows.read}}
+  lru: {kind: cache, warm: empty, policy: lru, capacity: "{capacity}", behind: {call: rows.read}}
+  fifo: {kind: cache, warm: empty, policy: fifo, capacity: "{capacity}", behind: {call: rows.read}}
+  clock: {kind: cache, warm: empty, policy: clock, capacity: "{capacity}", behind: {call: rows.read}}
+  lfu: {kind: cache, warm: empty, policy: lfu, capacity: "{capacity}", behind: {call: rows.read}}
+  arc: {kind: cache, warm: empty, policy: arc, capacity: "{capacity}", behind: {call: rows.read}}
+  two_q: {kind: cache, warm: empty, policy: 2q, capacity: "{capacity}", behind: {call: rows.read}}
+  s3_fifo: {kind: cache, warm: empty, policy: s3_fifo, capacity: "{capacity}", behind: {call: rows.read}}
+  sieve: {kind: cache, warm: empty, policy: sieve, capacity: "{capacity}", behind: {call: rows.read}}
   rows: {kind: sql, cores: 8, read: 1ms}
 
 run: {seed: 1, duration: 31s}

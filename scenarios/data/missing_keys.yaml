@@ -36,7 +36,7 @@ components:
       plain: [{call: plain_rows.read}]
       nulls: [{call: nulls.get}]
       filter: [{call: users.contains, not_found: [{return: not_found}]}, {call: filter_rows.read}]
-  nulls: {kind: cache, missing_ttl: 60s, behind: {call: nulls_rows.read}}
+  nulls: {kind: cache, warm: empty, missing_ttl: 60s, behind: {call: nulls_rows.read}}
   plain_rows: {kind: sql, rows: 10k, cores: 8}
   nulls_rows: {kind: sql, rows: 10k, cores: 8}
   filter_rows: {kind: sql, rows: 10k, cores: 8}

@@ -25,9 +25,9 @@ components:
       - {call: plain.get, as: plain, share: 33.3%}
       - {call: leased.get, as: leased, share: 33.3%}
       - {call: early.get, as: early, share: 33.4%}
-  plain: {kind: cache, ttl: 5s, behind: {call: plain_rows.read}}
-  leased: {kind: cache, ttl: 5s, lease: 1s, behind: {call: leased_rows.read}}
-  early: {kind: cache, ttl: 5s, lease: 1s, renew_early: true, behind: {call: early_rows.read}}
+  plain: {kind: cache, warm: empty, ttl: 5s, behind: {call: plain_rows.read}}
+  leased: {kind: cache, warm: empty, ttl: 5s, lease: 1s, behind: {call: leased_rows.read}}
+  early: {kind: cache, warm: empty, ttl: 5s, lease: 1s, renew_early: true, behind: {call: early_rows.read}}
   plain_rows: {kind: sql, cores: 1k, read: "{read}"}
   leased_rows: {kind: sql, cores: 1k, read: "{read}"}
   early_rows: {kind: sql, cores: 1k, read: "{read}"}

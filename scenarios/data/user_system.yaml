@@ -35,7 +35,7 @@ components:
     requests: [{call: cache.get, as: unpopular}]
   writers: {kind: clients, users: 100M, arrivals: {poisson: 300/s}, calls: web.save}
   web: {kind: service, on: {save: [{call: users.write}, {call: cache.delete}]}}
-  cache: {kind: cache, cores: 8, get: 10us, behind: {call: users.read}}
+  cache: {kind: cache, warm: empty, cores: 8, get: 10us, behind: {call: users.read}}
   users: {kind: sql, cores: 4, read: 4ms, write: 4ms, queue: "{queue}"}
 
 run: {seed: 1, duration: 3.5s}

@@ -29,7 +29,7 @@ components:
         - wait: 97us                    # both ways between service and Redis
         - call: cache.get
           not_found: [{call: driver.query, connections: {max: 10}}, {call: cache.put}]
-  cache: {kind: cache, machine: laptop, cores: 1, capacity: 2M, ttl: "{ttl}", get: 30.6us, put: 30.6us, queue: 1M}
+  cache: {kind: cache, warm: empty, machine: laptop, cores: 1, capacity: 2M, ttl: "{ttl}", get: 30.6us, put: 30.6us, queue: 1M}
   driver: {kind: service, cores: 64, on: {query: [{wait: "{link}"}, {call: rows.read}, {wait: "{link}"}]}}
   rows: {kind: sql, machine: laptop, cores: 2, read: "{read}"}
 

@@ -27,7 +27,7 @@ components:
         - {call: rows.write, deadline: 800ms, retry: {retries: 2, base: 50ms}}
         - {respond: ok}                                        # the customer gets the reply here
         - {call: orders.publish, ignore_failure: true}
-  cache: {kind: cache, replicas: 2, capacity: 50k, ttl: 60s, warm: settled}
+  cache: {kind: cache, replicas: 2, capacity: 50k, ttl: 60s}
   rows: {kind: sql, replicas: 2, replication: semi_sync, fail_over_after: 3s}
   orders: {kind: queue, consumers: [{call: worker.ship, workers: 16}]}
   worker: {kind: service, replicas: 2, on: {ship: [{work: {p50: 20ms, p99: 100ms}}]}}

@@ -28,8 +28,8 @@ components:
       view: [{work: {exponential: 2ms}}, {call: cache.get}]
       edit: [{work: {exponential: 4ms}}, {call: rows.write}]
 
-  # warm: settled fills the cache as a long run at this load would; otherwise it starts empty
-  cache: {kind: cache, capacity: 20k, ttl: 30s, warm: settled, behind: {call: rows.read}}
+  # The cache starts as full as after a long run at this load. warm: empty is a cold start.
+  cache: {kind: cache, capacity: 20k, ttl: 30s, behind: {call: rows.read}}
 
   rows:
     kind: sql

@@ -34,7 +34,7 @@ components:
           not_found:
             - {call: db.query, timeout: 1s}
             - {call: cache.put}
-  cache: {kind: cache, capacity: 9k, cores: 16, get: 20us, put: 20us}
+  cache: {kind: cache, warm: empty, capacity: 9k, cores: 16, get: 20us, put: 20us}
   db: {kind: station, servers: 30, service: 100ms, classes: {query: {}}}
 
 run: {seed: 1, duration: 300s}

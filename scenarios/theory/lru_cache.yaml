@@ -19,6 +19,7 @@ components:
     calls: cache.get
   cache:
     kind: cache
+    warm: empty
     capacity: 1000
     get: 0ns
     put: 0ns

@@ -208,7 +208,7 @@ task('the keyboard adds, sets, connects and removes a box', async user => {
   await user.see('dialog.menu', 'cache.get');
   for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
   assert.equal(await user.text(),
-    SMALL.replace('5ms}]}', '5ms}, {call: cache.put}]}\n  cache: {kind: cache, warm: settled, replicas: 3, cores: 2}'));
+    SMALL.replace('5ms}]}', '5ms}, {call: cache.put}]}\n  cache: {kind: cache, replicas: 3, cores: 2}'));
   await reach('#show-steps', 'Shift+Tab');
   await keyboard.press('Enter');
   await reach('[aria-label="Change this step"]');

@@ -23,6 +23,7 @@ components:
     requests: [{call: cache.get, as: request}]
   cache:
     kind: cache
+    warm: empty
     policy: "{policy}"
     capacity: "{capacity}"
     get: 0ns

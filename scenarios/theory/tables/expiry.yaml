@@ -21,6 +21,7 @@ components:
     requests: [{call: cache.get, as: request}]
   cache:
     kind: cache
+    warm: empty
     ttl: "{ttl}"
     renew_on_read: "{renew}"
     get: 0ns
