@@ -100,15 +100,7 @@ class FixSearch {
     if (settings.empty() || events_of_run(written_.plan) > kCheapEvents) {
       return;
     }
-    const RunResult written = trials_.run(written_);
-    Notices notices = cold_start_notices(written, *settled.run, settings);
-    // The written fleet may miss an objective only after the run.
-    if (notices.all.empty() &&
-        !std::ranges::all_of(written.slow_processes, &SlowProcess::is_likely_harmless)) {
-      CompiledScenario cold = written_;
-      notices = cold_start_notices(trials_.run_on(cold, nullptr), *settled.run, settings);
-    }
-    trials_.keep(notices);
+    trials_.keep(cold_start_notices(trials_.run(written_), *settled.run, settings));
   }
 
   [[nodiscard]] std::optional<Guess> calculated(const Settings& further, double level) const {
