@@ -105,16 +105,16 @@ std::string meant_by(const std::string& first, const Node& root) {
 }
 
 /// What a setting writes, in the names that the tree has.
-struct SettingValue {
+struct ValueInOwnNames {
   Node value{};      ///< for the whole path
   Node long_form{};  ///< if the last step is the key of a short form: the keys in its place
 };
 
 /// Replaces the common names and the short forms in a path and in its value.
-SettingValue use_own_names(const Node& root,
-                           std::vector<SettingStep>& steps,
-                           const NodeEntry& written,
-                           Diagnostics& diagnostics) {
+ValueInOwnNames use_own_names(const Node& root,
+                              std::vector<SettingStep>& steps,
+                              const NodeEntry& written,
+                              Diagnostics& diagnostics) {
   Node node = root;
   KeySite site{"scenario"};
   for (std::size_t at = 0; at < steps.size(); ++at) {
@@ -278,7 +278,7 @@ Node apply_setting(const Node& root,
     return root;
   }
   start_at_section(root, *steps);
-  const SettingValue own = use_own_names(root, *steps, {"", mark, value}, diagnostics);
+  const ValueInOwnNames own = use_own_names(root, *steps, {"", mark, value}, diagnostics);
   SettingWriter writer(setting, mark, diagnostics);
   if (own.long_form) {
     Node changed = root;
