@@ -78,7 +78,7 @@ def read_through(rate, key, read, expect, seconds=10, cache=None, **more):
 def new_keys_always_miss(napkin):
     """The cache has room for all 100 old keys. Each share of 500/s that is new takes 2ms at the database."""
     for share in (0, 0.1, 0.5):
-        for cache, span in (({}, "after 4s"), ({"warm": "settled"}, "before 4s")):
+        for cache, span in (({"warm": "empty"}, "after 4s"), ({}, "before 4s")):
             file = read_through(500, keys(100), "2ms", [f"hit_ratio(cache, {span}) > 0%"], 8, cache,
                                 new_keys=f"{share:.0%}")
             near(values(answer(napkin, file))[0], 1 - share, 0.03 if share else 0)

@@ -1,6 +1,6 @@
 """Draws small sound and unsound systems, whose flaws do not depend on the state in which a run starts.
 
-Planning starts with settled caches and fleets, so it may pass a system that fails only from a cold start.
+Planning starts with settled fleets, so it may pass a system that fails only from a cold start.
 """
 
 import slow_mechanisms

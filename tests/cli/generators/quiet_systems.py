@@ -246,7 +246,7 @@ def common_expiry(system: QuietSystem) -> None:
     """All objects are loaded within seconds, so they also expire within seconds, one TTL later."""
     objects = 5 * system.load
     system.add("origin", service([{"wait": "200ms"}]))
-    system.add("memo", {"kind": "cache", "capacity": 2 * objects, "ttl": f"{system.onset}s",
+    system.add("memo", {"kind": "cache", "capacity": 2 * objects, "ttl": f"{system.onset}s", "warm": "empty",
                         "behind": {"call": "origin.run"}})
     system.call("memo.get", key={"uniform": {"low": 0, "high": objects}})
     system.measures += ["p99.9(get, after 60s)", "mean(get, after 60s)"]

@@ -38,7 +38,7 @@ def limits(draw):
 
 
 def add_cache(draw, parts, read, write):
-    parts["memo"] = {"kind": "cache", "replicas": draw.choice([1, 1, 2])} | limits(draw)
+    parts["memo"] = {"kind": "cache", "warm": "empty", "replicas": draw.choice([1, 1, 2])} | limits(draw)
     write.extend(draw.choice([[], [{"call": "memo.delete"}], [{"call": "memo.put"}]]))
     style = draw.choice(["aside", "aside", "through", "lease"])
     if style == "aside":
@@ -72,7 +72,7 @@ def draw_system(seed):
     if "cache" in has:
         read = add_cache(draw, parts, read, write)
     if "near" in has:
-        web["holds"] = {"near": {"kind": "cache"} | limits(draw)}
+        web["holds"] = {"near": {"kind": "cache", "warm": "empty"} | limits(draw)}
         read = [{"call": "near.get", "not_found": [*read, {"call": "near.put"}]}]
     if "lock" in has:
         web["resources"] = {"mutex": {"capacity": 1}}
@@ -87,7 +87,7 @@ def draw_system(seed):
         parts["scaler"] = {"kind": "controller", "watch": "utilisation(web)", "change": "web.replicas", "from": 2,
                            "to": draw.choice([4, 8]), "keep": f"{draw.choice([50, 60, 70])}%"}
     if "cdn" in has:
-        parts["edge"] = {"kind": "cdn", "origin": "web.get", "ttl": f"{draw.choice([2, 10, 40])}s"}
+        parts["edge"] = {"kind": "cdn", "warm": "empty", "origin": "web.get", "ttl": f"{draw.choice([2, 10, 40])}s"}
     writes = draw.choice([2, 10, 25])
     parts["users"] = {"kind": "clients", "arrivals": {"poisson": "{load}"}, "key": key, "requests": [
         {"call": "edge.get" if "cdn" in has else "web.get", "share": f"{100 - writes}%"},
@@ -107,7 +107,8 @@ def draw_sized_system(seed):
         sizes["large"] = {"uniform": {"low": f"{large // 2}B", "high": f"{large * 3 // 2}B"}}
     room = max(int(draw.uniform(0.4, 0.8) * (counts["small"] * small + counts["large"] * large)), 3 * large)
     limit = draw.choice([{"ttl": "30s"}, {"capacity": counts["small"] // 2}, {"memory": f"{room}B"}])
-    parts = {"memo": {"kind": "cache", "bandwidth": "100Mbps"} | limit, "db": {"kind": "sql", "read": "3ms"},
+    parts = {"memo": {"kind": "cache", "warm": "empty", "bandwidth": "100Mbps"} | limit,
+             "db": {"kind": "sql", "read": "3ms"},
              "web": {"kind": "service", "on": {}}}
     for name, first, rate in (("small", 0, 40), ("large", 10000, draw.choice([15, 20]))):
         parts["web"]["on"][name] = [
@@ -143,6 +144,14 @@ def agrees(calculated, real, bound):
     return near or (bound == "at least" and real > calculated) or (bound == "at most" and real < calculated)
 
 
+def settled_starts(system):
+    """The systems start empty, so that a long run owes nothing to the arithmetic."""
+    parts = system["components"]
+    paths = [name for name, part in parts.items() if "warm" in part]
+    paths += [f"{name}.holds.{held}" for name, part in parts.items() for held in part.get("holds", {})]
+    return [f"--set={path}.warm=settled" for path in paths]
+
+
 def check_loads(folder, system):
     """Returns the disagreements, and whether a load that matters is only a bound."""
     estimate = napkin(folder, system, "estimate")["Load"]
@@ -154,7 +163,7 @@ def check_loads(folder, system):
     run = napkin(folder, system | {"run": {"duration": f"{warm_up + 300}s", "warm_up": f"{warm_up}s"}}, "run")
     wrong = [f"{line['subject']} {line['name']}: {line['bound'] or ''} {line['value']:.3f}, run {real:.3f}"
              for line in lines if not agrees(line["value"], real := measured(run, line), line["bound"])]
-    starts = [f"--set={line['subject'].replace('.', '.holds.')}.warm=settled" for line in caches]
+    starts = settled_starts(system)
     starts += [f"--set=web.replicas={line['value']:.0f}" for line in estimate if line["name"] == "instances"]
     short = napkin(folder, system | {"run": {"duration": "8s", "replications": 8}}, "run", *starts)
     for line in caches:
@@ -166,7 +175,7 @@ def check_loads(folder, system):
 
 def check_capacity(folder, system):
     """The load of the long runs rises slowly, so that their empty caches cause no collapse."""
-    load = napkin(folder, system, "plan", "--max", "load")["holds"]
+    load = napkin(folder, system, "plan", "--max", "load", *settled_starts(system))["holds"]
     wrong = []
     for times in (0.9, 1.1):
         curve = [{"at": "0s", "rate": system["params"]["load"]}, {"at": "200s", "rate": f"{times * load:.1f}/s"}]

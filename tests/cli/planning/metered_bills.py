@@ -78,7 +78,7 @@ class Bills(unittest.TestCase):
 
     def test_a_cold_start_is_not_multiplied_to_a_month(self):
         _, measured = bills("""  users: {kind: clients, arrivals: {constant: 500/s}, users: 20k, calls: edge.get}
-  edge: {kind: cdn, like: cloudfront, origin: files.get}
+  edge: {kind: cdn, like: cloudfront, warm: empty, origin: files.get}
   files: {kind: object_store, like: s3, objects: 20k, bytes: 1kB}
 """)
         self.assertLess(sum(value for name, value in measured.items() if name.startswith("files")), 1, measured)

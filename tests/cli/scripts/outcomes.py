@@ -33,7 +33,7 @@ run: {duration: 10ms}
 CACHE = """
 components:
   users: {kind: clients, arrivals: {constant: 5k/s}, users: 10M, calls: memo.get}
-  memo: {kind: cache, capacity: 10, policy: {script: s.lua}, behind: {call: rows.read}}
+  memo: {kind: cache, warm: empty, capacity: 10, policy: {script: s.lua}, behind: {call: rows.read}}
   rows: {kind: service, on: {read: []}}
 run: {duration: 1s}
 """

@@ -147,7 +147,7 @@ def cache(draw, policy):
     requests = [{"call": "memo.get", "share": "65%"}, {"call": "memo.delete", "share": "5%"},
                 {"call": "memo.put", "share": "30%",
                  "bytes": {"uniform": {"low": "100B", "high": draw.choice(["110B", "600B", "3kB"])}}}]
-    memo = {"kind": "cache", "replicas": count, "copies": draw.randint(1, 2), "policy": policy}
+    memo = {"kind": "cache", "warm": "empty", "replicas": count, "copies": draw.randint(1, 2), "policy": policy}
     memo |= {"memory": f"{draw.randint(2, 6)}kB"} if draw.random() < 0.8 else {"capacity": draw.randint(5, 30)}
     if draw.random() < 0.7:
         memo |= {"ttl": f"{draw.randint(200, 1500)}ms", "renew_on_read": draw.random() < 0.3}

@@ -334,7 +334,7 @@ class OutOfReach(Later):
 
     def test_the_rate_of_a_filling_cache_does_not_make_the_end_of_a_quota_certain(self):  # 10,000 misses a day
         parts = ("users.users=10k", "web.on.view=[{call: memo.get}]",
-                 "components.memo={kind: cache, ttl: 1d, behind: {call: quota.pass}}",
+                 "components.memo={kind: cache, warm: empty, ttl: 1d, behind: {call: quota.pass}}",
                  "components.quota={kind: limiter, algorithm: fixed_window, limit: 50k, per: 1d}")
         self.assertEqual(self.notices(0, WEB, *parts)["later_phase"], "doubt")
         self.assertEqual([one["code"] for one in self.checked(0, WEB, *parts)["notices"]], ["filling_cache"])

@@ -223,7 +223,7 @@ class Moves(Pairs):
 
 class Caches(Pairs):
     def test_no_hit_ratio_is_promised_in_a_collapse(self):
-        answer = self.napkin(1, "run -v", OUTAGE, "memo={ttl: 1h, behind: {timeout: 200ms}}",
+        answer = self.napkin(1, "run -v", OUTAGE, "memo={warm: empty, ttl: 1h, behind: {timeout: 200ms}}",
                              "db={cores: 1, read: 50ms}", "timeline=[]")  # 100 misses a second, for 20 reads
         self.assertIn("memo has not settled", answer)
         self.assertNotIn("will reach", answer)
@@ -243,7 +243,7 @@ class Caches(Pairs):
         self.assertEqual(self.notices(None, OUTAGE, "memo.hit_ratio=90%", "db.shards=4")["gap"], "doubt")
 
     def test_a_settled_cache_has_its_stale_objects(self):
-        self.assertEqual(self.values(OUTAGE, ["failed(get)"], "memo={warm: settled, stale_for: 5min}"), [0])
+        self.assertEqual(self.values(OUTAGE, ["failed(get)"], "memo.stale_for=5min"), [0])
 
     def test_a_store_that_no_write_has_reached_is_not_tested(self):
         self.assertIn("later_overload", self.notices(3, WRITE_BACK))

@@ -212,8 +212,8 @@ class Notices(Case):
                 self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
                 self.assertRegex(self.napkin(0, "run --force", scenario, *settings), "^MET The objective [^.]*, but")
         filled = "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"
-        self.assertEqual(self.notices(0, WEB, memo, filled), {"filling_cache": "note"})
-        self.assertEqual(self.notices(0, WEB, memo, filled, "memo.warm=settled"), {})
+        self.assertEqual(self.notices(0, WEB, memo, filled, "memo.warm=empty"), {"filling_cache": "note"})
+        self.assertEqual(self.notices(0, WEB, memo, filled), {})
 
     def test_a_later_peak_is_a_doubt_of_run(self):  # later_peaks.py has the other commands
         for load in ("users={arrivals: null, population: 10k, users: 10k, think_time: 1s, ramp_up: 1h}",

@@ -2,9 +2,10 @@
 
 import json
 import os
+import subprocess
 import unittest
 
-from scenario_case import Case
+from scenario_case import NAPKIN, Case
 
 IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
@@ -27,6 +28,26 @@ components:
   db: {kind: sql, cores: 2, read: 5ms}
 run: {duration: 10s}
 expect: [p99(get) < 50ms]
+"""
+SHORT = ("users.users=10k", "db.cores=8", "run.duration=1s")
+CHECKED = """
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, users: 100, calls: api.get}
+  sellers: {kind: clients, arrivals: {poisson: 5/s}, users: 100, calls: db.put}
+  api: {kind: cache, ttl: 1s, behind: {call: origin.get}}
+  origin: {kind: service, on: {get: [{call: db.get, as: row, not_found: [{return: not_found}]}, {return: ok, value: row}]}}
+  db: {kind: key_value, rows: 0, values: true}
+  fresh: {kind: checker, promise: latest, stale_for: 2s, writes: [sellers.put], reads: [users.get]}
+run: {duration: 2s}
+expect: [wrong_answers(fresh) == 0]
+"""
+PICTURES = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, key: {zipf: {n: 100k}}, calls: web.view}
+  web: {kind: service, on: {view: [{call: edge.get}], upload: [{call: bucket.put}]}}
+  edge: {kind: cdn, origin: bucket.get}
+  bucket: {kind: object_store}
+run: {duration: 1s}
 """
 PODS = """
 params: {load: 20/s}
@@ -65,13 +86,13 @@ class Steady(Case):
     def hits(self, *settings):
         """As calculated, and in a run from a settled start."""
         return (self.line("memo", "hit ratio", ASIDE, *settings)["value"],
-                *self.values(ASIDE, ["hit_ratio(memo)"], "memo.warm=settled", "db.cores=8", *settings))
+                *self.values(ASIDE, ["hit_ratio(memo)"], "db.cores=8", *settings))
 
 
 class Caches(Steady):
     def test_a_store_behind_a_cache_is_full_later_than_in_proportion(self):
         """The misses are r / (1 + r * ttl / keys), so 250 a second at 500/s, and never 500."""
-        keys = ("users.users=1000", "users.arrivals.poisson=200/s", "memo.ttl=2s", "memo.warm=settled", "db.cores=1",
+        keys = ("users.users=1000", "users.arrivals.poisson=200/s", "memo.ttl=2s", "db.cores=1",
                 "run.duration=60s", "expect=[p99(get) < 1s]")
         limits = [json.loads(self.napkin(0, "run --json", ASIDE, *keys, f"db.read={read}"))["bottleneck"]
                   for read in ("4ms", "1.5ms")]
@@ -96,7 +117,7 @@ class Caches(Steady):
 
     def test_a_settled_cache_loses_what_is_cleared_or_dead(self):
         for event, ratio in (("do: memo.clear", 0), ('kill: "memo[0]"', 0.5)):
-            value = self.hits("memo={kind: cache, replicas: 2, capacity: 1M, warm: settled}",
+            value = self.hits("memo={kind: cache, replicas: 2, capacity: 1M}",
                               "timeline=[{at: 0s, " + event + "}]")[1]
             self.assertAlmostEqual(value, ratio, delta=0.06)
 
@@ -105,13 +126,55 @@ class Caches(Steady):
         self.assertAlmostEqual(plan["load"], 460, delta=30)
         self.assertAlmostEqual(plan["empty_caches"][0]["full_at"], 40, delta=0.5)
 
-    def test_a_run_begins_as_written_and_the_advisers_say_so(self):
+    def test_a_cache_is_warm_and_the_answer_says_what_an_empty_one_would_do(self):  # 200/s x 100 ms on 4 cores
+        self.assertIn("If cdn is ever empty, its misses overload render, with 500% of its capacity. "
+                      "To test that: --set cdn.warm=empty", self.napkin(0, "check --effort 0", TILES))
+        self.assertNotIn("empty_cache", self.notices(0, TILES, "render.cores=32"))
+
+    def test_a_written_cold_start_is_a_miss_and_the_answers_say_so(self):
         self.assertIn("instead of about 99.7%. To start with a warm cache, write warm: settled",
-                      self.napkin(1, "run", TILES))
-        advisers = (1, "why"), (0, "plan --fix")
-        for status, command in advisers[1:] if IS_SAMPLE else advisers:
-            self.assertIn("Only the start of the run misses", self.napkin(status, command, TILES))
-        self.assertEqual(self.notices(0, TILES, "cdn.warm=settled"), {})
+                      self.napkin(1, "run", TILES, "cdn.warm=empty"))
+        if not IS_SAMPLE:
+            self.assertIn("Only the start of the run misses", self.napkin(1, "why", TILES, "cdn.warm=empty"))
+
+    def test_each_kind_of_cache_starts_settled_unless_it_is_written_empty(self):
+        held = ("api.holds.near={kind: cache, behind: {call: db.read}}", "api.on.get=[{call: near.get}]")
+        for name, key, *settings in (("memo", "memo"), ("memo", "memo", "memo.hit_ratio=100%"),
+                                     ("api.near", "api.holds.near", *held)):
+            warm, cold = (self.values(ASIDE, [f"hit_ratio({name})"], *SHORT, *settings, *start)[0]
+                          for start in ((), (key + ".warm=empty",)))
+            self.assertGreater(warm, 0.99, settings)
+            self.assertLess(cold, 0.1, settings)
+
+    def test_the_start_has_no_hits_that_a_long_run_would_lack(self):
+        through = ("api.on.get=[{call: memo.get}]", "memo.behind={call: origin.get}")
+        origin = "components.origin={kind: service, on: {get: [%s]}}"
+        row = "{call: db.read, not_found: [{return: not_found}]}"
+        for most, *settings in (
+                (0, "users.new_keys=100%"), (0, "api.on.get=[{call: memo.get}]"),
+                (0, "api.on.get=[{call: memo.get, not_found: [{call: memo.put}]}, {call: memo.delete}]"),
+                (0, *through, origin % "{return: not_found}"),
+                (0, *through, origin % "{branch: [{when: key >= 0, steps: [{return: not_found}]}]}"),
+                (0, *through, "components.origin={kind: members}", "memo.behind.call=origin.contains"),
+                (0.35, *through, origin % row, "db.rows=3k"),
+                (0.35, "api.on.get=[{call: memo.get, not_found: [%s, {call: memo.put}]}]" % row, "db.rows=3k")):
+            with self.subTest(settings):
+                self.assertLessEqual(self.values(ASIDE, ["hit_ratio(memo)"], *SHORT, *settings)[0], most)
+
+    def test_the_start_has_no_values_that_a_step_or_a_checker_would_refuse(self):
+        fill = "{call: memo.get, not_found: [{call: memo.put, value: 7}, {return: ok}]}"
+        refuse = "{branch: [{when: reply.value != 7, steps: [{fail: unavailable}]}]}"
+        self.check(0, ASIDE, *SHORT, f"api.on.get=[{fill}, {refuse}, {{work: 1us}}]", "expect=[failed(get) == 0]")
+        self.check(0, CHECKED)
+
+    def test_a_miss_is_open_while_a_cache_fills_that_cannot_settle(self):
+        steps = ("api.on.get=[{call: memo.get, key: key / 3, "
+                 "not_found: [{call: db.read}, {call: memo.put, key: key / 3}]}]")
+        filling = (steps, "users.users=3k", "db.cores=4", "run.duration=4s", "expect=[utilisation(db) < 10%]")
+        self.assertIn("memo cannot start settled", self.napkin(3, "check --effort 0", ASIDE, *filling))
+        self.check(0, ASIDE, *filling, "run={duration: 12s, warm_up: 8s}")
+        self.check(1, ASIDE, *filling, "memo.warm=empty")
+        self.check(1, ASIDE, *filling, "memo.get=1ms", "expect=[utilisation(memo) < 5%]")  # also with all hits
 
     def test_warm_objects_that_cannot_last_are_a_doubt(self):
         notices = self.notices(0, ASIDE, "users.users=100k", "memo.ttl=200s", "memo.warm={objects: 100k}")
@@ -120,7 +183,7 @@ class Caches(Steady):
     def test_unknown_keys_leave_a_bound_and_a_notice(self):
         steps = "api.on.get=[{call: memo.get, key: key / 3, not_found: [{call: db.read}, {call: memo.put}]}]"
         self.assertIn("Only a run shows the misses of memo", self.napkin(0, "estimate", ASIDE, steps))
-        self.assertIn("unsettled_cache", self.notices(None, ASIDE, steps, "db.cores=8", "memo.warm=settled"))
+        self.assertIn("unsettled_cache", self.notices(None, ASIDE, steps, "db.cores=8"))
         self.assertEqual(self.line("db", "busy", ASIDE, "memo.policy=lfu")["bound"], "at most")
 
     def test_the_first_screen_names_the_misses_and_the_default_keys(self):
@@ -154,6 +217,17 @@ class Caches(Steady):
     def test_written_objects_replace_a_settled_start(self):
         hits = self.values(ASIDE, ["hit_ratio(memo)"], "memo.warm=settled", "memo.warm.objects=1")
         self.assertLess(hits[0], 0.01)
+
+
+class Stores(Steady):
+    def test_an_object_store_that_is_only_read_needs_objects(self):
+        for command in ("validate", "run", "check", "estimate", "why", "plan --max load"):
+            self.napkin(2, command, PICTURES)
+        said = subprocess.run([NAPKIN, "validate", "x.yaml"], cwd=self.folder, capture_output=True, text=True)
+        self.assertIn("add objects: 100k to it, or call bucket.put", said.stdout + said.stderr)
+        for mended in ("bucket.objects=100k", "web.on.view=[{work: 1ms}]",
+                       "components.authors={kind: clients, arrivals: {poisson: 1/s}, calls: web.upload}"):
+            self.napkin(0, "validate", PICTURES, mended)
 
 
 class Fleets(Steady):

@@ -75,7 +75,7 @@ regions: {london: {}}
 places: {uk: {latency: {london: 8ms}}}
 components:
   users: {kind: clients, arrivals: {poisson: 20/s}, key: {zipf: {n: 2k, s: 1.1}}, calls: edge.get}
-  edge: {kind: cdn, origin: web.get, ttl: 30s, error_ttl: 5min}
+  edge: {kind: cdn, warm: empty, origin: web.get, ttl: 30s, error_ttl: 5min}
   web: {kind: service, on: {get: [{work: 5ms}]}}
 timeline: [{at: 1s, kill: web, for: 5s}]
 run: {duration: 40s}

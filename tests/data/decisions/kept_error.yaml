@@ -2,7 +2,7 @@ napkin: 1
 name: A CDN repeats a short failure of its origin
 components:
   users: {kind: clients, arrivals: {constant: 20/s}, calls: edge.get, key: 1}
-  edge: {kind: cdn, origin: api.get, ttl: 1s, error_ttl: 30s}
+  edge: {kind: cdn, warm: empty, origin: api.get, ttl: 1s, error_ttl: 30s}
   api: {kind: service, eject_for: 0s, on: {get: [{work: 1ms}]}}
 run: {seed: 1, duration: 10s}
 timeline:
