@@ -20,8 +20,8 @@ components:
     flush_every: 0s
     disk: flash
     consumers:
-      - {call: workers.ship, workers: 4}
-      - {call: billing.charge, group: {session_timeout: 600ms, commit_every: 200ms}}
+      - {call: workers.ship, workers: 4, attempts: 1000}
+      - {call: billing.charge, attempts: 1000, group: {session_timeout: 600ms, commit_every: 200ms}}
   workers: {kind: service, on: {ship: [{work: 2ms}]}}
   billing: {kind: service, replicas: 3, on: {charge: [{work: 2ms}]}}
 run: {seed: 1, duration: 10s}

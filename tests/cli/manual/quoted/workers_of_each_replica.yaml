@@ -1,4 +1,4 @@
-# napkin help queue, workers_each: "instead of workers: those of each replica of a service, so that their number follows its size".
+# napkin help queue, workers_each: "messages in progress at once on each replica of a service, so that their number follows its size".
 # A job takes 500 ms, and jobs always wait. So 2 replicas with 3 workers each finish 12 a second, and 4 replicas finish 24.
 napkin: 1
 name: Workers follow the replicas

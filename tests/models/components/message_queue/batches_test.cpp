@@ -73,7 +73,8 @@ TEST(PollInterval, AppliesToAWholeBatch) {
 
 TEST(Batch, ReturnsTheMessagesThatAreUnfinishedAtTheTimeoutOfItsFetch) {
   const auto with_timeout = [](const std::string& timeout) {
-    return consume_burst(11, "1s", "in_order: false, batch: 10, timeout: " + timeout, "40s");
+    return consume_burst(
+        11, "1s", "workers: 1, in_order: false, batch: 10, timeout: " + timeout, "40s");
   };
   // The worker fetches the first message alone, and then ten. Six of them end within 6.5 s.
   const Outcome late = with_timeout("6.5s");

@@ -111,6 +111,7 @@ run: {duration: 10.5s}
 )");
     EXPECT_EQ(handled(outcome), 30) << order;
     EXPECT_EQ(outcome.value("mail[0]", "dead"), 10) << order;
+    EXPECT_EQ(outcome.value("lost(mail)"), 10) << order;
     EXPECT_EQ(outcome.value("mail[0]", "delivered"), 0) << order;
     EXPECT_EQ(outcome.value("mail[0]", "length"), 0) << order;
     EXPECT_EQ(outcome.value("duplicated(mail)"), 20) << order;
