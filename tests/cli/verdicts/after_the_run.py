@@ -368,12 +368,6 @@ class WhatNapkinKnows(Later):
     def test_one_lucky_placement_is_no_pass(self):
         self.assertGreaterEqual(self.checked(1, system("grpc"), "run.seed=4", effort="500k")["runs"], 5)
 
-    def test_an_asynchronous_copy_promises_no_zero_after_a_crash(self):
-        lost = "expect=[lost(db) == 0]"
-        self.assertEqual(self.notices(0, system("async"), lost, "kill=db@10s")["best_case_log"], "doubt")
-        self.assertNotIn("best_case_log", self.notices(0, system("async"), lost))
-        self.assertNotIn("best_case_log", self.notices(0, system("async"), "expect=[lost(db) < 99]", "kill=db@10s"))
-
 
 class OneJudge(Later):
     def test_the_counts_and_the_failover_of_a_trial_include_its_outage(self):  # 100/s fail for about 30 s

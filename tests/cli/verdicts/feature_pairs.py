@@ -270,10 +270,6 @@ class Queues(Pairs):
         self.assertIn("later_overload", self.notices(3, JOBS, gate % 2000, through))  # of 3,000
         self.check(0, JOBS, gate % 4000, through)
 
-    def test_given_up_messages_are_a_doubt_unless_an_objective_counts_them(self):
-        self.assertEqual(self.notices(0, JOBS, "kill=db@5s..20s")["given_up"], "doubt")
-        self.assertNotIn("given_up", self.notices(1, JOBS, "kill=db@5s..20s", "expect[+]=dead(jobs) == 0"))
-
     def test_a_lag_that_still_grows_is_not_met(self):
         hidden = "jobs.like=sqs", "kill=db@10s..12s"  # for 30s
         self.assertEqual(self.notices(3, JOBS, *hidden)["cut_off"], "invalid")

@@ -237,8 +237,9 @@ class Notices(Case):
             self.assertNotIn("idle_copies", self.notices(0, WEB, *store, harmless), harmless)
 
     def test_replicas_without_a_worker_get_a_note(self):
-        self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {"idle_replicas": "note"})
-        self.assertEqual(self.notices(0, JOBS, "pods.replicas=3", "jobs.consumers[0].workers=3"), {})
+        for few in (("pods.replicas=3", "jobs.consumers[0].workers=1"), ("pods.replicas=4",)):  # 3 partitions
+            self.assertEqual(self.notices(0, JOBS, *few), {"idle_replicas": "note"})
+        self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {})
 
     def test_a_collapse_counts_in_any_replication(self):
         """With the seed 9 the first run collapses, and with 3 two later ones."""
