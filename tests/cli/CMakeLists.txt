@@ -359,6 +359,8 @@ add_test(NAME Connections.HaveTheirWholeLife
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/connections.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes/pods
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/pods.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CountAndDoubtLosses
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/losses.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes/workers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/components/workers.py $<TARGET_FILE:napkin>)
 add_test(NAME Parts.BehaveAsRealOnes/push_servers

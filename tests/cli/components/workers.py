@@ -14,6 +14,7 @@ components:
   web: {kind: service, replicas: 3, on: {run: [{wait: 1s}]}}
 run: {duration: 60s}
 """
+DEFAULT = "jobs.consumers[0].workers_each=null"
 SCALER = "components.hpa={kind: controller, watch: length(jobs), keep: 500, change: web.replicas, to: 10}"
 
 
@@ -50,9 +51,25 @@ class Workers(Answers):
                          (SCALER, *total, "web.on.run=[{work: 1s}]")):
             self.assertNotIn("total_workers", self.codes(JOBS, *harmless), harmless)
 
-    def test_workers_of_a_replica_need_one(self):
-        for setting in ("jobs.consumers[0].workers=3", "web.on_demand={}", "jobs.consumers[0].hedge_after=1s"):
-            self.napkin(2, "validate", JOBS, setting)
+    def test_workers_are_given_once(self):
+        self.napkin(2, "validate", JOBS, "jobs.consumers[0].workers=3")
+
+    def test_each_replica_has_one_worker_by_default_however_it_gets_its_messages(self):
+        grow = "timeline=[{at: 8s, add: {to: web, replicas: 2}}]"
+        for keys, before, after in (((), 3, 5), (("jobs.consumers[0].retry={retries: 1}",), 3, 5),
+                                    (("web.on_demand={}",), 3, 5), (("jobs.like=nats",), 3, 5),
+                                    (("jobs.consumers[0].workers=1",), 1, 1)):
+            rates = self.figures(JOBS, ["rate(run, 3s..8s) > 0/s", "rate(run, 11s..16s) > 0/s"], DEFAULT, grow,
+                                 "run.duration=16s", "users.arrivals.constant=10/s", *keys)
+            self.assertAlmostEqual(rates[0], before, delta=0.5, msg=keys)
+            self.assertAlmostEqual(rates[1], after, delta=0.5, msg=keys)
+
+    def test_arithmetic_counts_the_workers_of_all_replicas(self):
+        """A job takes a second, so 3 workers are full at 3/s, and 2 at 2/s."""
+        for keys, full in (((), "3"), (("jobs.consumers[0].pending_max=9",), "3"),
+                           (("jobs.consumers[0].pending_max=2",), "2")):
+            answer = self.napkin(None, "estimate -v", JOBS, DEFAULT, "users.arrivals.constant=1/s", *keys)
+            self.assertRegex(answer, rf"jobs.workers (is|would be) full at (about )?{full}(\.0\d)?/s", keys)
 
 
 class IdleKeys(Answers):

@@ -1,0 +1,100 @@
+"""losses.py NAPKIN [TEST...]: what `lost` counts, and when a run proves that nothing is lost."""
+
+import unittest
+
+from scenario_case import Case
+
+MAILS = """
+components:
+  users: {kind: clients, arrivals: {constant: 5/s}, calls: jobs.publish}
+  jobs: {kind: queue, consumers: [{call: mailer.send, attempts: 2, retry_delay: 10ms}]}
+  mailer: {kind: service, on: {send: [{call: smtp.send}]}}
+  smtp: {kind: service, on: {send: []}}
+  parked: {kind: queue}
+timeline: [{at: 2.1s, kill: smtp, for: 2s}]
+run: {duration: 6s}
+expect: [lag(jobs) < 1s]
+"""
+PARK = "jobs.consumers[0].dead_letters=parked.publish"
+WRITES = """
+components:
+  users: {kind: clients, arrivals: {constant: 5/s}, calls: "db.%s"}
+  db: {%s}
+  sink: {kind: service, on: {take: []}}
+timeline: [{at: 2.1s, %s}]
+run: {duration: 6s}
+expect: [lost(db) == 0]
+"""
+SQL = "write", "kind: sql, replicas: 2, fail_over_after: 1s"
+COUNTERS = "add", "kind: counters, replicas: 2, fail_over_after: 1s"
+QUEUE = "publish", ("kind: queue, brokers: 3, replicas: 3, partitions: 1, fail_over_after: 1s, acknowledge: leader, "
+                    "consumers: [{call: sink.take}]")
+NODES = "put", "kind: key_value, nodes: 3, w: 1"
+CACHE = "put", "kind: cache, behind: {call: sink.take, write: sink.take, write_back: 10ms}"
+PRIMARY = '"db.shard[0].primary"'
+
+
+class GivenUp(Case):
+    def test_a_message_without_a_further_queue_is_lost(self):
+        """Ten messages arrive in the two seconds of the outage."""
+        for way in ((), ("jobs.consumers[0].in_order=false",), ("jobs.consumers[0].group={}",),
+                    ("jobs.consumers[0].in_order=false", "jobs.consumers[0].batch=5")):
+            self.assertEqual(self.values(MAILS, ["lost(jobs)"], *way), [10], way)
+            self.assertEqual(self.values(MAILS, ["lost(jobs)"], PARK, *way), [0], way)
+
+    def test_a_message_is_lost_once(self):
+        second = "jobs.consumers[+]={call: mailer.send, attempts: 1}"
+        self.assertEqual(self.values(MAILS, ["lost(jobs)", "dead(jobs)"], second), [10, 20])
+
+    def test_a_dead_letter_that_its_queue_refuses_is_lost(self):
+        self.assertEqual(self.values(MAILS, ["lost(jobs)"], PARK, "parked={partitions: 1, length: 4}"), [6])
+        self.assertEqual(self.values(MAILS, ["lost(jobs)"], PARK, "timeline[+]={at: 1s, kill: parked}"), [10])
+
+    def test_a_lag_is_not_met_by_discarding_messages(self):
+        self.assertEqual(self.notices(3, MAILS)["given_up"], "invalid")
+        self.assertEqual(self.notices(0, MAILS, PARK)["given_up"], "doubt")
+        for counted in ("lost(jobs) < 20", "dead(jobs) < 20"):
+            self.assertNotIn("given_up", self.notices(0, MAILS, "expect[+]=" + counted))
+
+
+class UnsafeWrites(Case):
+    def test_a_lucky_run_proves_nothing_and_the_remedy_does(self):
+        for store, fault, keys, remedy in (
+                (SQL, "kill: " + PRIMARY, (), "replication: semi_sync"),
+                (SQL, "pause: " + PRIMARY, (), "replication: semi_sync"),
+                (COUNTERS, "kill: " + PRIMARY, (), "replication: semi_sync"),
+                (QUEUE, 'kill: "db[0]"', (), "acknowledge: all"),
+                (QUEUE, 'pause: "db[0]"', (), "acknowledge: all"),
+                (QUEUE, "kill: db.leader", ("db.replication=raft",), "acknowledge: all"),
+                (NODES, 'kill: "db[0]", disk_lost: true, for: 1s', (), "w: 2")):
+            with self.subTest(store=store, fault=fault):
+                scenario = WRITES % (*store, fault)
+                self.assertIn(f"write {remedy}", self.check(3, scenario, *keys)["objectives"][0]["reason"])
+                self.assertNotIn("best_case_log", self.notices(0, scenario, *keys, "db={%s}" % remedy))
+
+    def test_a_single_copy_proves_nothing(self):
+        self.check(3, WRITES % (*CACHE, "crash: db"))
+        self.check(3, WRITES % (*QUEUE, "crash: db, disk_lost: true"), "db={brokers: 1, replicas: 1}")
+
+    def test_a_server_that_keeps_or_hands_over_its_log_loses_nothing(self):
+        for store, event, keys in (
+                (SQL, "do: db.switch_over", ()), (SQL, "do: db.roll", ()),
+                (SQL, f"kill: {PRIMARY}, for: 100ms", ()),
+                (SQL, 'kill: "db.shard[0].node[1]"', ()),
+                (QUEUE, "do: db.roll", ()), (QUEUE, "do: db.roll", ("db.replication=raft",)),
+                (QUEUE, 'kill: "db[1]"', ()),
+                (QUEUE, "crash: db", ("db={brokers: 1, replicas: 1}",)),
+                (NODES, 'kill: "db[0]", for: 1s', ())):
+            with self.subTest(store=store, event=event):
+                self.assertNotIn("best_case_log", self.notices(0, WRITES % (*store, event), "run.duration=12s", *keys))
+
+    def test_only_limits_within_the_last_writes_are_at_risk(self):
+        """At 300 writes a second, 10 ms have three."""
+        scenario = WRITES % (*SQL, "kill: " + PRIMARY)
+        for limit, status in (("lost(db) < 1", 3), ("lost(db) <= 2", 3), ("lost(db) < 10", 0),
+                              ("lost(db, 0s..2s) == 0", 0)):
+            self.check(status, scenario, "users.arrivals.constant=300/s", "db.write=1ms", f'expect=["{limit}"]')
+
+
+if __name__ == "__main__":
+    unittest.main()
