@@ -235,7 +235,8 @@ void note_given_up(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
-/// Writes that a fault may have lost concern only the objectives whose windows include that time.
+/// Writes that a fault may have lost concern only the objectives that they would break, and whose
+/// windows include that time.
 void narrow_unsafe_writes(const ScenarioPlan& plan, RunResult& result) {
   for (Notice& notice : result.notices.all) {
     const NoticeValue* const since = find_in(notice.values, "since_seconds", &NoticeValue::name);
@@ -245,9 +246,12 @@ void narrow_unsafe_writes(const ScenarioPlan& plan, RunResult& result) {
     notice.risk->worsens.clear();
     for (const std::size_t index : objectives_on(plan, notice.risk->component, "lost")) {
       const Time end = plan.expectations[index].measure.window.end.value_or(kTimeMax);
-      if (to_seconds(end) > std::get<double>(since->value) &&
-          result.expectations[index].verdict != Verdict::kMissed) {
-        notice.risk->worsens.push_back(result.expectations[index].text);
+      const ExpectationResult& own = result.expectations[index];
+      const double real = own.value.value_or(0) + notice.risk->amount;
+      const bool would_miss = own.comparison == "<" ? real >= own.limit : real > own.limit;
+      if (to_seconds(end) > std::get<double>(since->value) && own.verdict != Verdict::kMissed &&
+          !own.comparison.starts_with('>') && would_miss) {
+        notice.risk->worsens.push_back(own.text);
       }
     }
   }
