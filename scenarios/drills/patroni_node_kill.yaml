@@ -10,6 +10,7 @@ components:
 run: {seed: 1, replications: 10, duration: 60s}
 timeline:
   - {at: 10s, kill: "rows.shard[0].primary"}
+accept_gaps: [best_case_log]  # the drill compares what was measured
 expect:
   - failed(write, 5s..60s) >= 347
   - failed(write, 5s..60s) <= 643

@@ -10,6 +10,7 @@ components:
 run: {seed: 1, duration: 30s}
 timeline:
   - {at: 10s, kill: "rows.shard[0].primary"}
+accept_gaps: [best_case_log]  # the drill compares what was measured
 expect:
   - failed(write, 5s..30s) >= 88
   - failed(write, 5s..30s) <= 162
