@@ -8,6 +8,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/apart_names.h"
 #include "sim/model/steady_caches.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
@@ -42,40 +43,6 @@ const ResourceForecast* overloaded_by_misses(const Traffic::Cache& cache,
     }
   }
   return worst;
-}
-
-/// The names of the components and of the users' operations that no request with a read of the
-/// cache meets.
-std::set<std::string> names_apart_from(const Traffic& traffic, const Traffic::Cache& cache) {
-  const ScenarioPlan& plan = traffic.plan();
-  std::set<std::string> apart;
-  std::set<std::string> met;
-  for (const Traffic::Source& source : traffic.sources()) {
-    const std::vector<bool> is_reached = traffic.reached_from({source.callee});
-    const bool reads_it = std::ranges::any_of(
-        traffic.operations_of(*cache.part),
-        [&](const Traffic::Operation& one) -> bool { return is_reached[traffic.index_of(one)]; });
-    for (const Traffic::Operation& operation : traffic.operations()) {
-      if (is_reached[traffic.index_of(operation)]) {
-        (reads_it ? met : apart).insert({operation.part->name, plan.common_name(*operation.part)});
-      }
-    }
-  }
-  // An operation also suffers if it shares a component with the misses.
-  for (const Traffic::Source& source : traffic.sources()) {
-    const std::vector<bool> is_reached = traffic.reached_from({source.callee});
-    const bool shares =
-        std::ranges::any_of(traffic.operations(), [&](const Traffic::Operation& one) {
-          return is_reached[traffic.index_of(one)] && met.contains(one.part->name);
-        });
-    const Profile& users = source.part->plan.profile;
-    if (const auto number = static_cast<std::size_t>(source.profile - users.sources.data());
-        number < users.measured.size()) {
-      (shares ? met : apart).insert(users.measured[number]);
-    }
-  }
-  std::erase_if(apart, [&met](const std::string& name) { return met.contains(name); });
-  return apart;
 }
 
 /// True if the objective is missed even with these loads, which are those without any miss.
@@ -141,7 +108,7 @@ void withhold_misses_while_filling(const Traffic& traffic,
     return;
   }
   const ScenarioPlan& plan = traffic.plan();
-  const std::set<std::string> apart = names_apart_from(traffic, cache);
+  const std::set<std::string> apart = names_apart_from(traffic, cache.part->name);
   const std::vector<ResourceForecast> least =
       steady_loads(traffic.with_misses({{cache.name(), 0}})).known;
   const CacheRules& rules = cache.profile->rules;

@@ -13,6 +13,7 @@
 #include "sim/run/later/pending_phases.h"
 #include "sim/run/later/phase_notices.h"
 #include "sim/run/later/run_on.h"
+#include "sim/run/later/spared_objectives.h"
 #include "sim/stats/clock_turns.h"
 
 namespace napkin {
@@ -85,7 +86,8 @@ void judge_unreached(const ScenarioPlan& plan,
     for (const std::size_t index : tested) {
       const Expectation& objective = plan.expectations[index];
       ExpectationResult& own = result.expectations[index];
-      if (own.invalid || !may_turn(process, objective, later_use_of(objective, result.steady))) {
+      if (own.invalid || !may_turn(process, objective, later_use_of(objective, result.steady)) ||
+          is_spared_by(plan, process, own)) {
         continue;
       }
       if (process.harm_least > allowance_of(objective)) {

@@ -35,7 +35,9 @@ components:
   users: {kind: clients, arrivals: {poisson: 100/s}, users: 100, calls: api.get}
   sellers: {kind: clients, arrivals: {poisson: 5/s}, users: 100, calls: db.put}
   api: {kind: cache, ttl: 1s, behind: {call: origin.get}}
-  origin: {kind: service, on: {get: [{call: db.get, as: row, not_found: [{return: not_found}]}, {return: ok, value: row}]}}
+  origin:
+    kind: service
+    on: {get: [{call: db.get, as: row, not_found: [{return: not_found}]}, {return: ok, value: row}]}
   db: {kind: key_value, rows: 0, values: true}
   fresh: {kind: checker, promise: latest, stale_for: 2s, writes: [sellers.put], reads: [users.get]}
 run: {duration: 2s}
@@ -179,6 +181,21 @@ class Caches(Steady):
     def test_warm_objects_that_cannot_last_are_a_doubt(self):
         notices = self.notices(0, ASIDE, "users.users=100k", "memo.ttl=200s", "memo.warm={objects: 100k}")
         self.assertEqual(notices["fading_cache"], "doubt")
+
+    def test_a_fading_cache_and_a_leak_leave_open_only_what_they_could_turn(self):
+        other = ("components.staff={kind: clients, arrivals: {poisson: 20/s}, calls: desk.ask}",
+                 "components.desk={kind: service, on: {ask: [{work: 1ms}]}}", "users.arrivals.poisson=100/s",
+                 "run={duration: 5s, skip_quiet: false}")
+        fading = ("users.users=100k", "memo.ttl=200s", "memo.warm={objects: 100k}")  # db will be 21% busy
+        leak = ("api.memory={limit: 1GB, leak: 5B}",)
+        for settings, objectives in (
+                (fading, {"utilisation(db) < 10%": "inconclusive", "utilisation(db) < 50%": "met"}),
+                (leak, {"max(get) < 1s": "inconclusive"})):
+            objectives["max(ask) < 1s"] = "met"
+            answer = self.napkin(3, "check --json --effort 20k", ASIDE, *other, *settings,
+                                 "expect=" + json.dumps(list(objectives)))
+            self.assertEqual([one["verdict"] for one in json.loads(answer)["scenarios"][0]["objectives"]],
+                             list(objectives.values()))
 
     def test_unknown_keys_leave_a_bound_and_a_notice(self):
         steps = "api.on.get=[{call: memo.get, key: key / 3, not_found: [{call: db.read}, {call: memo.put}]}]"

@@ -1,0 +1,65 @@
+#include "sim/run/later/spared_objectives.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+#include "sim/measure/result_queries.h"
+#include "sim/model/apart_names.h"
+#include "sim/model/first_traffic.h"
+#include "sim/model/steady_loads.h"
+
+namespace napkin {
+namespace {
+
+/// True if the objective limits a utilisation, and the cores stay clearly below it with these
+/// loads.
+bool leaves_cores_idle_enough(const Traffic& traffic, const ExpectationResult& objective) {
+  constexpr double kErrorOfArithmetic = 1.1;
+  if (objective.measure.function != "utilisation" || !objective.comparison.starts_with('<')) {
+    return false;
+  }
+  bool is_calculated = false;
+  for (const ResourceForecast& one : steady_loads(traffic).known) {
+    if (one.part != nullptr && one.resource == "cores" &&
+        traffic.plan().common_name(*one.part) == objective.measure.target) {
+      if (one.bound.may_be_more || kErrorOfArithmetic * one.load > objective.limit) {
+        return false;
+      }
+      is_calculated = true;
+    }
+  }
+  return is_calculated;
+}
+
+}  // namespace
+
+bool is_spared_by(const ScenarioPlan& plan,
+                  const SlowProcess& process,
+                  const ExpectationResult& objective) {
+  if (process.is_likely_harmless ||
+      (process.type != PhaseType::kMemoryFills && process.type != PhaseType::kCacheFades)) {
+    return false;
+  }
+  const Traffic traffic = first_traffic(plan);
+  std::string component = process.subject;
+  std::map<std::string, double> misses;  // all reads, where the steady state is not known
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    if (process.type == PhaseType::kCacheFades && cache.common_name(plan) == process.subject) {
+      component = plan.common_name(*cache.part);
+      if (!cache.is_known() || cache.bound.may_be_more) {
+        misses[cache.name()] = 1;
+      }
+    }
+  }
+  if (names_apart_from(traffic, component).contains(objective.measure.target)) {
+    return true;
+  }
+  // Misses make answers slower, but not wrong.
+  return process.type == PhaseType::kCacheFades &&
+         (is_about_correctness(objective) ||
+          (plan.keys.timeline.empty() && !has_curve_of_load(plan) &&
+           leaves_cores_idle_enough(traffic.with_misses(misses), objective)));
+}
+
+}  // namespace napkin

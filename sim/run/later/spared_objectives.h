@@ -1,0 +1,14 @@
+#pragma once
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// True if the end state of a leak or of a fading cache cannot turn this objective, because its
+/// requests never meet that component, or because the arithmetic leaves it enough room.
+[[nodiscard]] bool is_spared_by(const ScenarioPlan& plan,
+                                const SlowProcess& process,
+                                const ExpectationResult& objective);
+
+}  // namespace napkin
