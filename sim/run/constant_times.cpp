@@ -128,7 +128,7 @@ void note_constant_times(const ScenarioPlan& plan, RunResult& result) {
   if (std::ranges::none_of(result.expectations, is_met_high_percentile) || expects_overload(plan)) {
     return;
   }
-  const Traffic traffic = Traffic::graph_of(plan);
+  const Traffic traffic(plan);
   const Durations durations(traffic, Durations::Unknown::kOnce);
   std::optional<Notice> assumption;
   for (const ExpectationResult& objective : result.expectations) {
