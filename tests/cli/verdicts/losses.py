@@ -74,7 +74,7 @@ class UnsafeWrites(Case):
 
     def test_a_single_copy_proves_nothing(self):
         self.check(3, WRITES % (*CACHE, "crash: db"))
-        self.check(3, WRITES % (*QUEUE, "crash: db, disk_lost: true"), "db={brokers: 1, replicas: 1}")
+        self.check(3, WRITES % (*QUEUE, "kill: db, for: 1s, disk_lost: true"), "db={brokers: 1, replicas: 1}")
 
     def test_a_server_that_keeps_or_hands_over_its_log_loses_nothing(self):
         for store, event, keys in (
