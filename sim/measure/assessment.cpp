@@ -9,7 +9,6 @@
 #include "sim/base/assert.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/measure/answers_unit.h"
 #include "sim/measure/result_queries.h"
 #include "sim/stats/fullness.h"
 
@@ -106,7 +105,6 @@ ExpectationResult promise_line(const Notice& notice, double wrong) {
           .position = notice.position,
           .value = wrong,
           .comparison = "==",
-          .unit = std::string(kAnswersUnit),
           .verdict = Verdict::kMissed,
           .reason = fmt::format("no objective allows these wrong answers; if some are intended, "
                                 "add one such as wrong_share({}) < 1%",
