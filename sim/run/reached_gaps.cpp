@@ -70,18 +70,31 @@ double moved_bytes(const RunResult& result, const std::string& name) {
   return bytes;
 }
 
+/// Null unless the component is a cache that holds objects and counts their bytes.
+const CacheFill* fill_in_bytes(const RunResult& result, const std::string& name) {
+  const ComponentResult* const part = find_in(result.components, name, &ComponentResult::name);
+  return part == nullptr || part->caches.empty() || part->caches.front().objects <= 0
+             ? nullptr
+             : &part->caches.front();
+}
+
+/// A cache that starts warm may never get a request with an object.
+double mean_object_bytes(const RunResult& result, const std::string& name) {
+  const CacheFill* const fill = fill_in_bytes(result, name);
+  return fill == nullptr ? 0 : fill->stored_bytes / fill->objects;
+}
+
 /// The share of a cache's objects that would not fit with the bytes that a real server keeps beside
 /// each. The manual of Redis shows 56 for an empty value, and an item of memcached has about as
 /// many.
 double crowded_out(const RunResult& result, const std::string& name) {
   constexpr double kBytesBesideObject = 56;
-  const ComponentResult* const part = find_in(result.components, name, &ComponentResult::name);
-  if (part == nullptr || part->caches.empty() || part->caches.front().objects <= 0) {
+  const CacheFill* const fill = fill_in_bytes(result, name);
+  if (fill == nullptr) {
     return 0;
   }
-  const CacheFill& fill = part->caches.front();
   return std::max(0.0,
-                  1 - fill.room_bytes / (fill.stored_bytes + kBytesBesideObject * fill.objects));
+                  1 - fill->room_bytes / (fill->stored_bytes + kBytesBesideObject * fill->objects));
 }
 
 /// The latencies of the run say nothing about the time of such a move.
@@ -200,7 +213,8 @@ class TakenPaths {
     const Component& component = *components_[part];
     const Profile& profile = plan_.parts[part].plan.profile;
     return name == "rate"   ? rate_of(part)
-           : name == "size" ? largest_request(component, profile)
+           : name == "size" ? std::max(largest_request(component, profile),
+                                       mean_object_bytes(result_, plan_.parts[part].name))
            : name == "data" ? std::max(profile.data_bytes, profile.stated_bytes)
            : name == "replicas"
                ? static_cast<double>(

@@ -97,7 +97,7 @@ class Doubts(Case):
         for command in "why", "plan --fix", "plan --max load":
             with self.subTest(command):
                 self.assertIn("accept_gaps: [ignored_setting]", self.napkin(3, command, ALONE))
-        self.napkin(3, "sweep --out out --vary db.cores=2,4", ALONE)
+        self.assertIn("inconclusive: 2", self.napkin(0, "sweep --out out --vary db.cores=2,4", ALONE))
         plans = [json.loads(self.napkin(status, "plan --max load --json", ALONE, f"accept_gaps=[{name}]"))
                  for status, name in ((3, "leak"), (0, "ignored_setting"))]
         self.assertEqual(*(plan["so_far"] for plan in plans))
@@ -108,11 +108,15 @@ class Doubts(Case):
         self.assertEqual(self.notices(0, store, "timeline=[]")["ignored_setting"], "note")
 
     def test_redis_has_its_own_defaults(self):
-        [failed] = self.values(CACHE, ["error_rate(view)"], "cache.maxmemory=10kb", "cache.warm=null")
+        [failed] = self.values(CACHE, ["error_rate(view)"], "cache.maxmemory=10kb")
         self.assertGreater(failed, 0.5)
         # 1,000 objects of 50 B and 56 B need 106 kB.
         self.assertEqual(self.notices(3, CACHE, "cache.memory=50kB")["gap"], "invalid")
         self.check(0, CACHE, "cache.memory=110kB")
+
+    def test_memcached_refuses_large_objects_also_if_it_starts_warm(self):
+        large = CACHE.replace("redis", "memcached, memory: 4GB").replace("50B", "2MB").replace("500/s", "50/s")
+        self.assertEqual(self.notices(3, large)["limit_gap"], "invalid")
 
     def test_a_plan_weighs_the_outage_of_its_trials(self):  # about 11 s, and 6 s more in the real MongoDB
         store = SWITCHOVER.replace("patroni, replicas: 2", "mongodb, replicas: 3")
