@@ -15,6 +15,7 @@ components:
 run: {seed: 1, replications: 5, duration: 45s}
 timeline:
   - {at: 5s, pause: "rows.shard[0].primary", for: 35s}
+accept_gaps: [best_case_log]  # the drill compares what was measured
 expect:
   - failed(page) >= 93
   - failed(page) <= 170

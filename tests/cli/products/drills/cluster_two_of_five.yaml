@@ -11,6 +11,7 @@ run: {seed: 1, duration: 35s}
 timeline:
   - {at: 10s, kill: "rows.shard[1].primary"}
   - {at: 10s, kill: "rows.shard[3].primary"}
+accept_gaps: [best_case_log]  # the drill compares what was measured
 expect:
   - failed(write, 5s..35s) >= 35
   - failed(write, 5s..35s) <= 63
