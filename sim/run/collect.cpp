@@ -16,6 +16,7 @@
 #include "sim/run/abandoned.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/counters.h"
+#include "sim/run/lasting_draws.h"
 #include "sim/run/one_way_messages.h"
 #include "sim/run/operation_results.h"
 #include "sim/run/outsiders.h"
@@ -365,6 +366,7 @@ RunResult collect(const ScenarioPlan& plan,
           "which instances of " + component->name() + " the open connections stay with");
     }
   }
+  note_drawn_phases(plan, result.notices);
   add_calls(plan, result.components);
   collect_clues(plan, components, world, result);
   load.add_resources(result);

@@ -22,13 +22,24 @@ bool has_hash_ring(const ComponentModel& component) {
 
 /// Random arrivals meet every phase of a period. Evenly spaced ones may meet the same one each
 /// time.
-bool sends_evenly(const ComponentModel& component) {
-  return std::ranges::any_of(component.profile().sources, [](const Profile::Source& source) {
+bool sends_evenly(const ScenarioPlan::Part& part) {
+  return std::ranges::any_of(part.plan.profile.sources, [](const Profile::Source& source) {
     return source.has_even_arrivals && source.per_second > 0;
   });
 }
 
 }  // namespace
+
+void note_drawn_phases(const ScenarioPlan& plan, Notices& notices) {
+  if (std::ranges::none_of(plan.parts, sends_evenly)) {
+    return;
+  }
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (const std::string& limit = part.plan.profile.drawn_phase; !limit.empty()) {
+      notices.add(NoticeCode::kLastingDraw, part.name, "when the periods of " + limit + " begin");
+    }
+  }
+}
 
 void name_lasting_draws(const ScenarioPlan& plan, RunResult& result) {
   std::vector<std::string> draws = result.notices.only(NoticeCode::kLastingDraw).texts();
@@ -42,19 +53,12 @@ void name_lasting_draws(const ScenarioPlan& plan, RunResult& result) {
       find_in(result.decisions, DecisionType::kScaled, &ComponentDecision::type) != nullptr) {
     draws.emplace_back("other decisions of an autoscaler");
   }
-  const SystemModel model(plan);
-  if (std::ranges::any_of(model.components(), sends_evenly)) {
-    for (const ComponentModel& component : model.components()) {
-      if (const std::string& limit = component.profile().drawn_phase; !limit.empty()) {
-        add_once(draws, "when the periods of " + limit + " begin");
-      }
-    }
-  }
   if (result.replications >= kReplicationsMin) {
     draws.clear();
   } else if (!draws.empty()) {
     draws.back() += fmt::format(" (covered from run.replications: {} on)", kReplicationsMin);
   }
+  const SystemModel model(plan);
   if (std::ranges::any_of(model.components(), has_hash_ring)) {
     draws.emplace_back("the chance in how a hash ring divides the keys");
   }

@@ -6,6 +6,9 @@
 
 namespace napkin {
 
+/// Notes the periodic limits whose phase can decide the result of a run.
+void note_drawn_phases(const ScenarioPlan& plan, Notices& notices);
+
 /// Keeps the notices of the draws that its intervals do not cover, and adds an assumption.
 void name_lasting_draws(const ScenarioPlan& plan, RunResult& result);
 
