@@ -30,8 +30,8 @@ class PacketLoss(Answers):
         for loss in (0.5, 0.9, 1):
             passes = sum(loss ** (there + back) * (1 - loss) ** 2 for there in range(6) for back in range(6)
                          if (2 ** there + 2 ** back - 2) * 0.24 < 4.96)
-            failing = self.figures(FAR, ["error_rate(view, before 30s) > 0%"], f"links[0].packet_loss={100 * loss:g}%")
-            self.assertAlmostEqual(failing[0], 1 - passes, delta=0.01, msg=loss)  # four standard deviations
+            failing = self.figures(FAR, ["error_rate(view, after 10s) > 0%"], f"links[0].packet_loss={100 * loss:g}%")
+            self.assertAlmostEqual(failing[0], 1 - passes, delta=0.01, msg=loss)  # over three standard deviations
 
     def test_a_large_message_flows_at_the_throughput_of_tcp(self):
         """Mathis and others give 1460 B / 40 ms × 1.22 / sqrt(1%) = 445 kB/s. Timeouts take a further eighth."""
@@ -50,7 +50,7 @@ class PacketLoss(Answers):
             self.assertLess(after, 50e6, target)
 
     def test_loss_drops_whole_messages(self):
-        failing = self.figures(FAR, ["error_rate(view, before 30s) > 0%"], "links[0].packet_loss=0%", "links[0].loss=1%")
+        failing = self.figures(FAR, ["error_rate(view, after 10s) > 0%"], "links[0].packet_loss=0%", "links[0].loss=1%")
         self.assertAlmostEqual(failing[0], 0.02, delta=0.005)
 
 

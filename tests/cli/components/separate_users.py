@@ -3,9 +3,11 @@
 Each expected value follows from the arithmetic beside it.
 """
 
+import subprocess
 import unittest
 
 from run_case import Answers
+from scenario_case import NAPKIN
 
 FAILING = """
 components:
@@ -59,7 +61,11 @@ class SeparateUsers(Answers):
         self.assertAlmostEqual(self.arrived("phones.breaker={failures: 5}", "phones.users=null"), 5, delta=0.5)
 
     def test_explain_does_not_make_separate_users_of_one_caller(self):
-        self.assertNotIn("users: 1M", self.napkin(0, "explain", FAILING.replace("users: 10, ", ""), "phones.breaker={}"))
+        (self.folder / "x.yaml").write_text("napkin: 1\nname: Test\n" + FAILING.replace("users: 10,", "breaker: {},"))
+        explained = subprocess.run([NAPKIN, "explain", "x.yaml"], cwd=self.folder, capture_output=True, text=True,
+                                   check=True).stdout
+        self.assertIn("breaker:", explained)
+        self.assertNotIn("users:", explained)
 
 
 if __name__ == "__main__":

@@ -52,7 +52,7 @@ def timeline(*entries):
 
 
 class CpuLimit(unittest.TestCase):
-    SWEEP = "every: 1001ms", 100.05  # 100 requests, which meet each millisecond of the period once
+    SWEEP = "every: 1001ms", 100.6  # 100 requests, which meet each millisecond of the period once
 
     def test_stops_work_until_the_next_period(self):
         # With r ms left in the period, 30 ms of work take r + 104 ms from r = 13 on, 117 ms from r = 4 on, and else
@@ -78,8 +78,12 @@ class CpuLimit(unittest.TestCase):
         mean = run.result["expectations"][0]
         self.assertTrue(mean["lowest"] < 158.8e6 < mean["highest"], mean)
         for arrivals, is_lasting in (("constant: 1/s", True), ("poisson: 1/s", False)):
-            codes = [one["code"] for one in Run(keys, arrivals, 10.5).result["notices"]]
-            self.assertEqual("lasting_draw" in codes, is_lasting, arrivals)
+            self.assertEqual("when the periods of cpu_limit begin" in str(Run(keys, arrivals, 10.5).result["assumptions"]),
+                             is_lasting, arrivals)
+
+    def test_with_evenly_spaced_requests_is_checked_in_several_runs(self):
+        run = Run("cpu_limit: 130m, " + WORK, "constant: 10/s", 10, ["mean(get) < 1s"], command="check")
+        self.assertIn("20 runs", run.text)
 
     def test_is_the_base_of_the_utilisation(self):
         run = Run("cpu_limit: 0.5, " + WORK, seconds=10, measures=["utilisation(web) < 100%"])
