@@ -295,7 +295,9 @@ void weigh_risks(const ScenarioPlan& plan, RunResult& result, bool has_looked_fu
         notice.endangers = result.expectations[index].text;
       }
     }
-    notice.is_accepted = find_in(plan.keys.accept_gaps, notice.gap_name()) != nullptr;
+    // A question defines how its products are run, and a design cannot accept their limitations.
+    notice.is_accepted = find_in(plan.keys.accept_gaps, notice.gap_name()) != nullptr ||
+                         (result.standard == Standard::kRound && !risk.name.empty());
     notice.withholds = is_open_gap(notice, result.standard) &&
                        (has_looked_further || !notice.awaits_further_runs());
     // A lower capacity or a later phase also qualifies the other figures of the run. Without

@@ -96,7 +96,7 @@ def plain_mtbf_is_a_mean(napkin):
 
 def verdicts_with(napkin, components, timeline, objectives, **more):
     result = checked(napkin, system(components, timeline, 5, objectives, **more))
-    return [one["verdict"] for one in result["expectations"]]
+    return [one["verdict"] for one in result["objectives"]]
 
 
 def dead_place_is_silent(napkin):
