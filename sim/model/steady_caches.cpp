@@ -23,6 +23,7 @@ struct CacheUse {
   bool has_uncounted_deletes = false;
   bool has_telling_values = false;  ///< they decide the further steps
   bool is_checked = false;
+  double paired_stores = 0;  ///< per second, by requests that also delete an object
   /// By band, the share of the keys that it cannot keep, because its store lacks them.
   std::optional<std::vector<double>> lacking{};
   std::optional<std::vector<double>> kept_missing{};  ///< the same, if it keeps that they lack
@@ -74,7 +75,12 @@ struct CacheUse {
 
   [[nodiscard]] Obstacle obstacle() const {
     constexpr double kFew = 0.01;
+    constexpr double kPairedMax = 0.25;
     const BandDemand& unknown = bands.back();
+    // The arithmetic takes stores and deletes as independent, which those of a lock are not.
+    if (paired_stores > kPairedMax * (all.fills + all.writes)) {
+      return Obstacle::kRequests;
+    }
     if (all.reads <= 0 || all.reads >= Traffic::kEndless || has_uncounted_deletes ||
         (has_uncounted_puts && all.fills == 0)) {
       return Obstacle::kRequests;
@@ -254,6 +260,9 @@ class CacheBalancer {
         add_calls(operation);
       }
     }
+    for (const Traffic::Source& source : traffic.sources()) {
+      add_paired_stores(source);
+    }
   }
 
   [[nodiscard]] Traffic::Cache balanced(const Traffic::Cache& before) {
@@ -288,6 +297,39 @@ class CacheBalancer {
  private:
   [[nodiscard]] CacheUse& use_of(const Traffic::Cache& cache) {
     return uses_[static_cast<std::size_t>(&cache - traffic_.caches().data())];
+  }
+
+  /// Follows the calls that most requests of the source make, if their lookups lead there.
+  void add_paired_stores(const Traffic::Source& source) {
+    constexpr double kMost = 0.5;
+    std::vector<const Traffic::Cache*> storing;
+    std::vector<const Traffic::Cache*> deleting;
+    const auto add = [&](const Traffic::Cache* cache, const std::string& name) {
+      if (cache != nullptr && (name != "get" || cache->profile->reads_through)) {
+        add_once(name == "delete" ? deleting : storing, cache);
+      }
+    };
+    const auto is_usual = [](const Profile::Call& call) {
+      return std::max(call.times, call.chance.times) > kMost;
+    };
+    std::vector<std::size_t> way{source.callee};
+    for (std::size_t next = 0; next < way.size(); ++next) {
+      const Traffic::Operation& operation = traffic_.operations()[way[next]];
+      add(traffic_.find_cache(*operation.part, ""), operation.profile->name);
+      for (const Profile::Call& call : operation.profile->held_calls) {
+        if (is_usual(call)) {
+          add(traffic_.find_cache(*operation.part, call.to.component), call.to.operation);
+        }
+      }
+      for (const Traffic::Callee& callee : operation.callees) {
+        if (is_usual(operation.profile->calls[callee.call])) {
+          add_once(way, callee.operation);
+        }
+      }
+    }
+    for (const Traffic::Cache* const cache : deleting) {
+      use_of(*cache).paired_stores += find_in(storing, cache) == nullptr ? 0 : source.per_second;
+    }
   }
 
   void add_calls(const Traffic::Operation& operation) {

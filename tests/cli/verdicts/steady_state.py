@@ -33,14 +33,14 @@ SHORT = ("users.users=10k", "db.cores=8", "run.duration=1s")
 CHECKED = """
 components:
   users: {kind: clients, arrivals: {poisson: 100/s}, users: 100, calls: api.get}
-  sellers: {kind: clients, arrivals: {poisson: 5/s}, users: 100, calls: db.put}
+  sellers: {kind: clients, arrivals: {poisson: 20/s}, users: 100, calls: db.put}
   api: {kind: cache, ttl: 1s, behind: {call: origin.get}}
   origin:
     kind: service
     on: {get: [{call: db.get, as: row, not_found: [{return: not_found}]}, {return: ok, value: row}]}
   db: {kind: key_value, rows: 0, values: true}
   fresh: {kind: checker, promise: latest, stale_for: 2s, writes: [sellers.put], reads: [users.get]}
-run: {duration: 2s}
+run: {duration: 4s}
 expect: [wrong_answers(fresh) == 0]
 """
 PICTURES = """
@@ -238,13 +238,14 @@ class Caches(Steady):
 
 class Stores(Steady):
     def test_an_object_store_that_is_only_read_needs_objects(self):
+        self.napkin(2, "run", PICTURES)
         for command in ("validate", "run", "check", "estimate", "why", "plan --max load"):
-            self.napkin(2, command, PICTURES)
-        said = subprocess.run([NAPKIN, "validate", "x.yaml"], cwd=self.folder, capture_output=True, text=True)
-        self.assertIn("add objects: 100k to it, or call bucket.put", said.stdout + said.stderr)
+            done = subprocess.run([NAPKIN, *command.split(), "x.yaml"], cwd=self.folder, capture_output=True, text=True)
+            self.assertEqual(done.returncode, 2, command)
+            self.assertIn("add objects: 100k to it, or call bucket.put", done.stdout + done.stderr)
         for mended in ("bucket.objects=100k", "web.on.view=[{work: 1ms}]",
                        "components.authors={kind: clients, arrivals: {poisson: 1/s}, calls: web.upload}"):
-            self.napkin(0, "validate", PICTURES, mended)
+            self.napkin(0, "estimate", PICTURES, mended)
 
 
 class Fleets(Steady):
