@@ -109,7 +109,7 @@ components:
         - {for_each_of: found, steps: [{branch: [{when: item == query, steps: [{return: ok}]}, {steps: []}]}]}
         - {return: not_found}
 
-  cache: {kind: cache, replicas: 4, ttl: 10s, stale_for: 1min, behind: {call: tries.suggest}}
+  cache: {kind: cache, warm: empty, replicas: 4, ttl: 10s, stale_for: 1min, behind: {call: tries.suggest}}
   tries: {kind: suggestions, shards: 8, replicas: 2, fail_over_after: 1s, cores: 1, work: 50us, rebuild_every: 30s, logged: 20k}
   blocked: {kind: members, replicas: 2, fail_over_after: 1s, work: 2us}
 

@@ -45,7 +45,7 @@ components:
     replicas: 3
     holds:
       robots: {kind: robots}
-      addresses: {kind: cache, ttl: 1h, behind: {call: dns.resolve}}
+      addresses: {kind: cache, warm: empty, ttl: 1h, behind: {call: dns.resolve}}
     on:
       crawl:
         - call: frontier.next

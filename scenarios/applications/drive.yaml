@@ -120,7 +120,7 @@ components:
       news: [{call: offline.newest, key: user, as: changed}, {return: ok, value: changed}]
       seen: [{call: offline.remove, key: user, value: key}]
   files: {kind: files, rows: "{10 * people}", blocks: 5, shards: 4, replicas: 2, replication: semi_sync, fail_over_after: 2s}
-  recent: {kind: cache, replicas: 3, copies: 2, lease: 1s, behind: {call: files.read}}
+  recent: {kind: cache, warm: empty, replicas: 3, copies: 2, lease: 1s, behind: {call: files.read}}
   folders: {kind: lists, replicas: 2, replication: semi_sync, fail_over_after: 2s}
   offline: {kind: lists, shards: 2, replicas: 2, replication: semi_sync, fail_over_after: 2s}
   notices:

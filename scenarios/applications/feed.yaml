@@ -116,8 +116,8 @@ components:
   posts: {kind: key_value, nodes: 12, rows: 100k}             # the posts of the last hours
   outboxes: {kind: lists, of: posts, length: 1k, shards: 16}  # their own posts, for each author
   inboxes: {kind: lists, of: posts, length: 800, shards: 32}  # pushed posts, for each reader
-  relations: {kind: cache, behind: {call: graph.celebrities}}
-  content: {kind: cache, replicas: 2, behind: {call: posts.get}}
+  relations: {kind: cache, warm: empty, behind: {call: graph.celebrities}}
+  content: {kind: cache, warm: empty, replicas: 2, behind: {call: posts.get}}
   liked: {kind: lists}                                        # by reader
   likes: {kind: counters}                                     # by post
 

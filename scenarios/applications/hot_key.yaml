@@ -38,7 +38,7 @@ components:
     replicas: 4
     holds:
       recent: {kind: frequencies, algorithm: count_min, error: 0.1%, per: 1s}
-      sums: {kind: cache, ttl: 1s, lease: 1s, behind: {call: web.sum}}
+      sums: {kind: cache, warm: empty, ttl: 1s, lease: 1s, behind: {call: web.sum}}
     on:
       plain: [{call: likes.add}]
       split:

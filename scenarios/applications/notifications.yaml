@@ -69,7 +69,7 @@ components:
   senders:
     kind: service
     replicas: 2
-    holds: {texts: {kind: cache, lease: 1s, behind: {call: templates.read}}}
+    holds: {texts: {kind: cache, warm: empty, lease: 1s, behind: {call: templates.read}}}
     on:
       ios: [{call: texts.get, key: 0}, {work: 200us}, {call: apple.send}, {call: tracking.add, key: value, value: 0}]
       android: [{call: texts.get, key: 1}, {work: 200us}, {call: google.send}, {call: tracking.add, key: value, value: 1}]

@@ -72,7 +72,7 @@ components:
         - {call: raw.put, key: key * 100 + user, bytes: bytes}
   raw: {kind: key_value, nodes: 3, rows: 0}
   metadata: {kind: sql, replicas: 3, replication: semi_sync, read_from: replicas, fail_over_after: 3s}
-  recent: {kind: cache, replicas: 2, copies: 2}
+  recent: {kind: cache, warm: empty, replicas: 2, copies: 2}
 
   uploads: {kind: queue, brokers: 3, replicas: 3, consumers: [{call: jobs.submit, attempts: 20}]}
   finished: {kind: queue, brokers: 3, replicas: 3, consumers: [{call: api.finish, attempts: 20}]}

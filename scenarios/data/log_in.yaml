@@ -71,7 +71,7 @@ components:
         - {return: ok, value: session}
       check: [{call: sessions.get, as: owner, not_found: [{return: not_found}]}, {return: ok, value: owner}]
       log_out: [{call: sessions.delete}]
-  sessions: {kind: cache, ttl: "{lasts}"}
+  sessions: {kind: cache, warm: empty, ttl: "{lasts}"}
   accounts: {kind: sql, cores: 4, read: 4ms}        # 1,000 queries a second
 
 run: {seed: 1, duration: 45s}

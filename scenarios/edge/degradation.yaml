@@ -48,7 +48,7 @@ components:
           otherwise: [{call: later.publish}]
       poll: [{call: rows.read, timeout: 100ms}]
   rows: {kind: sql, cores: 8, read: {exponential: 4ms}, write: {exponential: 4ms}, queue: 100}
-  copies: {kind: cache}
+  copies: {kind: cache, warm: empty}
   later: {kind: queue, consumers: [{call: rows.write, workers: 4, attempts: 1000, retry_delay: 200ms}]}
 
 run: {seed: 1, duration: 60s}

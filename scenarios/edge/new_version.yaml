@@ -51,9 +51,9 @@ components:
         - {call: versioned.get, key: key + 100 * version, value: key, as: file}
         - branch: [{when: file < version, steps: [{return: unavailable}]}, {steps: []}]
 
-  expires: {kind: cache, regions: [asia, europe], ttl: "{ttl}", behind: {call: site.file}}
-  purged: {kind: cache, regions: [asia, europe], ttl: "{ttl}", lease: 1s, behind: {call: site.file}}
-  versioned: {kind: cache, regions: [asia, europe], behind: {call: site.file_of_version}}
+  expires: {kind: cache, warm: empty, regions: [asia, europe], ttl: "{ttl}", behind: {call: site.file}}
+  purged: {kind: cache, warm: empty, regions: [asia, europe], ttl: "{ttl}", lease: 1s, behind: {call: site.file}}
+  versioned: {kind: cache, warm: empty, regions: [asia, europe], behind: {call: site.file_of_version}}
 
   site:
     kind: service
