@@ -136,6 +136,7 @@ gaps:
     one_server: true
     effect: a real NATS consumer has its own leader, so any server's death can pause deliveries
     name: consumer_leader
+    lengthens: true
   - what: Subjects and core NATS without streams are not modelled.
     harmless: A scenario cannot ask for them.
 settings:

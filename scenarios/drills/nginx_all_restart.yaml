@@ -11,6 +11,7 @@ components:
 run: {seed: 1, duration: 35s}
 timeline:
   - {at: 10s, kill: web, for: 2s}
+accept_gaps: [worker_views]
 expect:
   - failed(page, 5s..35s) >= 146
   - failed(page, 5s..35s) <= 270

@@ -12,6 +12,7 @@ run: {seed: 1, duration: 60s}
 timeline:
   - {at: 10s, set: users.rate_factor, to: 2.5}
   - {at: 20s, set: users.rate_factor, to: 1}
+accept_gaps: [worker_views]
 expect:
   - failed(page, 5s..60s) >= 210
   - failed(page, 5s..60s) <= 390

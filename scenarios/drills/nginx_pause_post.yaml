@@ -11,6 +11,7 @@ components:
 run: {seed: 1, duration: 50s}
 timeline:
   - {at: 10s, pause: "web[1]", for: 25s}
+accept_gaps: [worker_views]
 expect:
   - failed(page, 5s..50s) >= 2
   - failed(page, 5s..50s) <= 12

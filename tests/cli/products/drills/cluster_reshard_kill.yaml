@@ -11,7 +11,7 @@ run: {seed: 1, duration: 45s}
 timeline:
   - {at: 10s, do: rows.reshard, with: {shards: 4}}
   - {at: 11s, kill: "rows.shard[1].primary"}
-accept_gaps: [best_case_log]  # the drill compares what was measured
+accept_gaps: [best_case_log, cluster_down]  # the drill compares what was measured
 expect:
   - failed(write, 5s..45s) >= 30
   - failed(write, 5s..45s) <= 55

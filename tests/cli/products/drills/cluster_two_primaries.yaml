@@ -11,6 +11,7 @@ run: {seed: 1, duration: 50s}
 timeline:
   - {at: 10s, kill: "rows.shard[1].primary", for: 25s}
   - {at: 10s, kill: "rows.shard[2].primary", for: 25s}
+accept_gaps: [last_snapshot]
 expect:
   - failed(write, 5s..50s) >= 374
   - failed(write, 5s..50s) <= 692
