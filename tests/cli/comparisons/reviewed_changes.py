@@ -179,7 +179,7 @@ class Review(Case):
     def test_a_line_accepts_only_its_own_operation(self):
         accepted = self.folder / "napkin.accepted"
         self.propose(SHOP, "start_up: 1s", "start_up: 4s")
-        accepted.write_text("x.yaml: p50(search) # a better ranking\nx.yaml: error_rate(buy) # slower\n")
+        accepted.write_text("x.yaml: rate(buy) # fewer answers\nx.yaml: error_rate(buy) # slower\n")
         rows = {row["name"]: row for row in self.compare(0, "--json", "--effort=0")["rows"]}
         self.assertEqual(rows["outage(crash orders)"]["accepted"], "slower")
         accepted.write_text("x.yaml: p50(search) # a better ranking\n")

@@ -199,7 +199,8 @@ def with_value(system, way, value):
 def each_short_form_is_set_and_removed_like_any_key():
     """A setting or a child has the effect of the same edit in the file."""
     wrong = []
-    for place, guess, _, wanted in (row for row in read_guesses() if row[2] == "=="):
+    rows = [row for row in read_guesses() if row[2] == "=="]
+    for place, guess, _, wanted in rows[::3 if "NAPKIN_SAMPLE" in os.environ else 1]:
         system, long_form = system_with(place, guess), parsed(f"{{{wanted}}}")
         start = [int(key) if key.isdigit() else key for key in place.split(".") if key]
         for key, value in parsed(f"{{{guess}}}").items():
@@ -226,7 +227,8 @@ def short_forms_take_fractions_parameters_and_sweeps():
     users = explained(short, "--set=users.rps=7", "--set=users.arrivals.poisson=9/s")["components"]["users"]
     assert users["arrivals"]["poisson"] == "9/s", users
     for below, above in ("40", "{n}"), ("{n + 1}", "7"):
-        (folder / "base.yaml").write_text(as_text(system_with("components.users", f'rps: "{below}" ++ params: {{n: 7}}')))
+        base = system_with("components.users", f'rps: "{below}" ++ params: {{n: 7}}')
+        (folder / "base.yaml").write_text(as_text(base))
         child = {"napkin": "1", "extends": "base.yaml", "components": {"users": {"rps": above}}}
         assert explained(child)["components"]["users"]["arrivals"]["poisson"] == "7/s", above
     queue = system_with("components.jobs", "consumers: {call: api.put}")

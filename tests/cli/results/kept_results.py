@@ -91,8 +91,8 @@ class KeptResults(unittest.TestCase):
         self.assertEqual(self.files(), complete)
 
     def test_a_partial_file_replaces_no_earlier_one(self):
-        for command, name in (("plan x.yaml --max load --page", "p.html"), ("plan x.yaml --max load --markdown", "p.md"),
-                              (RUN + " --history", "h.txt")):
+        plan = "plan x.yaml --max load"
+        for command, name in (plan + " --page", "p.html"), (plan + " --markdown", "p.md"), (RUN + " --history", "h.x"):
             with self.subTest(command):
                 (self.folder / name).write_text("complete")
                 beside = name.replace(".", ".partial.")
