@@ -62,6 +62,7 @@ components:
     behind: {call: origin.get}
   origin:                                                        # the line from the own servers
     kind: cache
+    warm: empty
     region: home
     replicas: 4
     bandwidth: 1Tbps

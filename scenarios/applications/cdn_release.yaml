@@ -49,7 +49,8 @@ components:
         - {call: version.get, key: "page * {files} + key", as: file}
         - branch: [{when: "(file + 1) * {release} <= since", steps: [{fail: unavailable}]}, {steps: []}]
 
-  expiry: {kind: cache, warm: empty, region: here, replicas: 4, ttl: "{ttl}", ttl_jitter: 20%, behind: {call: site.file}}
+  expiry:
+    {kind: cache, warm: empty, region: here, replicas: 4, ttl: "{ttl}", ttl_jitter: 20%, behind: {call: site.file}}
   purge: {kind: cache, warm: empty, region: here, replicas: 4, ttl: 1h, lease: 1s, behind: {call: site.file}}
   version: {kind: cache, warm: empty, region: here, replicas: 4, ttl: 1h, behind: {call: site.file}}
 
