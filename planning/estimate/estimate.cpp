@@ -10,6 +10,7 @@
 #include "planning/estimate/moves_section.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/space_needs.h"
 
 namespace napkin::planning {
 
@@ -39,6 +40,12 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
                     "shows whether the system carries that.",
                     factor));
     section.caveats.push_back(section.notes.back());
+  }
+  for (const SpaceWarning& lack : space_warnings(plan, RunResult{})) {
+    if (lack.is_exceeded) {
+      section.notes.push_back(lack.text + ".");
+      section.caveats.insert(section.caveats.begin(), section.notes.back());
+    }
   }
   return section;
 }

@@ -117,7 +117,10 @@ std::optional<std::vector<std::string>> later_in_day(const ScenarioPlan& plan, D
       continue;
     }
     const Duration start = (load->day_start + delay % load->day + load->day) % load->day;
-    const KeyChange change{load->day_start_key, format_quantity(start)};
+    const bool is_in_minutes = start % 1min == 0s && start % 1h != 0s;
+    const KeyChange change{
+        load->day_start_key,
+        is_in_minutes ? fmt::format("{}min", start / 1min) : format_quantity(start)};
     const KeyChange* const known = find_in(changes, change.path, &KeyChange::path);
     if (known == nullptr) {
       changes.push_back(change);

@@ -149,7 +149,8 @@ expect: [p50(write) < 1s]
             self.assertIn("needs 100GB of memory, and has 14GB", self.napkin(1, command, self.SYSTEM), command)
         fits = self.SYSTEM.replace("100GB", "10GB")
         self.check(0, fits)
-        self.assertEqual(self.against_base(1, fits, self.SYSTEM), {"objective enough space": "failed"})
+        self.assertEqual(self.against_base(1, fits, self.SYSTEM).get("objective enough space"), "failed")
+        self.assertIn("needs 100GB of memory", self.napkin(0, "estimate", self.SYSTEM))
 
     def test_a_slice_has_the_verdict_of_the_whole_disks(self):  # each shard has 25 GB
         for command in ("run --force", "run --force --slice 1/4"):

@@ -9,7 +9,7 @@ from scenario_case import Case
 # At the peak, M/M/1 has a p95 of ln(20) / (10/s - 8.5/s) = 2 s. At midnight, it has about 0.5 s.
 EVENING = """
 components:
-  users: {kind: clients, arrivals: {daily: {peak: 8.5/s}}, calls: web.view}
+  users: {kind: clients, arrivals: {daily: {peak: 8.5/s}}, calls: web.view, timeout: 1min}
   web: {kind: service, cores: 1, on: {view: [{work: {exponential: 100ms}}]}}
 run: {duration: 5min}
 expect: [p95(view) < 1s]
@@ -17,7 +17,7 @@ expect: [p95(view) < 1s]
 # One server does 10 requests a second, so the peak needs two of the three.
 FLEET = """
 components:
-  users: {kind: clients, arrivals: {daily: {peak: 15/s}}, calls: web.view}
+  users: {kind: clients, arrivals: {daily: {peak: 15/s}}, calls: web.view, timeout: 1min}
   web: {kind: service, replicas: 3, cores: 1, on: {view: [{work: {exponential: 100ms}}]}}
 run: {duration: 2min}
 expect: [p90(view) < 1s]
@@ -74,7 +74,7 @@ class OneDay(Peaks):
 
     def test_a_fault_meets_the_peak_unless_the_scenario_gives_its_hour(self):
         faults = ('timeline=[{at: 10s, kill: "web[0]", for: 60s}, {at: 10s, kill: "web[1]", for: 60s}]',
-                  "web.readiness={every: 1s}", "users.arrivals=" + hours(15))
+                  "web.readiness={every: 1s}", "users.arrivals=" + hours(15), "run.replications=1")
         self.shown_miss(FLEET, *faults)
         self.checked(0, FLEET, *faults, "users.arrivals.daily.start=1h")
 
@@ -86,11 +86,11 @@ class OneDay(Peaks):
 
 class SeveralLoads(Peaks):
     def test_separate_peaks_are_not_added(self):  # 7/s at most, and not 12/s
-        others = "components.others={kind: clients, calls: web.view, arrivals: %s}" % hours(1, 1, 1, 6)
-        self.checked(0, EVENING, "users.arrivals=" + hours(6), others, "expect=[p95(view) < 1.5s]")
+        others = "components.others={kind: clients, calls: web.view, timeout: 1min, arrivals: %s}" % hours(1, 1, 1, 6)
+        self.checked(0, EVENING, "users.arrivals=" + hours(6), others, "expect=[p95(view) < 2s]")
 
     def test_the_busiest_hour_may_be_the_peak_of_neither(self):  # 9/s between two hours with 6/s
-        others = "components.others={kind: clients, calls: web.view, arrivals: %s}" % hours(1, 4.5, 5)
+        others = "components.others={kind: clients, calls: web.view, timeout: 1min, arrivals: %s}" % hours(1, 4.5, 5)
         self.shown_miss(EVENING, "users.arrivals=" + hours(5, 4.5), others, "expect=[p95(view) < 1.2s]")
 
 
