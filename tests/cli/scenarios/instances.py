@@ -78,8 +78,8 @@ class CpuLimit(unittest.TestCase):
         mean = run.result["expectations"][0]
         self.assertTrue(mean["lowest"] < 158.8e6 < mean["highest"], mean)
         for arrivals, is_lasting in (("constant: 1/s", True), ("poisson: 1/s", False)):
-            self.assertEqual("when the periods of cpu_limit begin" in str(Run(keys, arrivals, 10.5).result["assumptions"]),
-                             is_lasting, arrivals)
+            assumptions = str(Run(keys, arrivals, 10.5).result["assumptions"])
+            self.assertEqual("when the periods of cpu_limit begin" in assumptions, is_lasting, arrivals)
 
     def test_with_evenly_spaced_requests_is_checked_in_several_runs(self):
         run = Run("cpu_limit: 130m, " + WORK, "constant: 10/s", 10, ["mean(get) < 1s"], command="check")
