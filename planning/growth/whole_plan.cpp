@@ -60,7 +60,13 @@ ResourceOutlook::Relief relief_of(const SystemModel& model,
   const ComponentResult* const measured =
       find_in(run.components, owner->name(), &ComponentResult::name);
   const auto is_shared = [&](const ResourceResult& one) {
-    return one.spans_instances && resource.name.ends_with("(" + one.name + ")");
+    const ComponentModel* const callee = model.find(one.waits_for);
+    const auto grows = [&](const Fact<const Profile::Limit*>& limit) {
+      return limit.value->name == one.name && limit.value->grows_with(callee->profile()) &&
+             limit.key.ends_with(one.key.path);
+    };
+    return one.spans_instances && resource.name.ends_with("(" + one.name + ")") &&
+           (callee == nullptr || std::ranges::none_of(owner->limits, grows));
   };
   if (measured != nullptr && !measured->instances.empty() &&
       std::ranges::any_of(measured->instances.front().resources, is_shared)) {
