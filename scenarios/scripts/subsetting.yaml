@@ -12,7 +12,7 @@ components:
     replicas: 20
     to: [web.page]
     balance: {script: subsetting.lua, with: {size: 4}}
-  web: {kind: service, replicas: 40, cores: 1, on: {page: [{work: 10ms}]}}
+  web: {kind: service, replicas: 40, cores: 1, on: {page: [{work: {constant: 10ms}}]}}
 
 run: {seed: 1, duration: 10s, warm_up: 1s}
 
