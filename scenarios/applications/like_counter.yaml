@@ -106,6 +106,7 @@ timeline:
 
 expect:
   - missing_answers(queued) == 0
+  - false_answers(queued) < 250                     # a crashed worker's batch counts twice
   - missing_answers(in_memory) > 0                  # the price of merging in memory
   - false_answers(in_memory) == 0
   - p99(like) < 10ms

@@ -56,7 +56,8 @@ CASES = [
     ("it.add", 'kind: counters, shards: "{n}"'),
     ("back.run", "kind: controller, every: 1s, watch: utilisation(back), keep: 50%, change: back.replicas, "
                  'from: "{n}", to: 99'),
-    ("back.run", "kind: checker, promise: count, writes: [users.get], reads: [users.get]"),
+    ("back.run", "kind: checker, promise: latest, existing: true, stale_for: 1h, writes: [users.get], "
+                 "reads: [users.get]"),
 ]
 
 
