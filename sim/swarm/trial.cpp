@@ -9,6 +9,7 @@
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/component/trials.h"
+#include "sim/history/store_history.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/forecast.h"
 #include "sim/model/system_model.h"
@@ -128,6 +129,18 @@ std::string draw_value(const ScenarioPlan& plan,
 bool is_of_a_test(const ScenarioPlan& plan, const Measure& measure) {
   const ScenarioPlan::Part* const part = plan.find_part(measure.target.root());
   return part != nullptr && owner_of(*part) == PartOwner::kTest;
+}
+
+/// True if the measure checks an order that the written store promises, but not that of the trial.
+bool has_lost_its_promise(const Measure& measure,
+                          const ScenarioPlan& written,
+                          const ScenarioPlan& trial) {
+  const auto promises_nothing = [&measure](const ScenarioPlan::Part& part) {
+    return !part.plan.profile.without_promise.empty() && matches(measure.target, part.name);
+  };
+  return measure.function == kHistoryMeasure &&
+         std::ranges::none_of(written.parts, promises_nothing) &&
+         std::ranges::any_of(trial.parts, promises_nothing);
 }
 
 std::string list_text(const std::vector<std::string>& items) {
@@ -377,7 +390,8 @@ TrialOutcome TrialSource::run_once(const Trial& trial, std::uint32_t replication
     if (objective.verdict == Verdict::kMissed &&
         !awaits_a_copy(plan.expectations[index].measure, result)) {
       outcome.broken.push_back(objective.text);
-    } else if (objective.verdict != Verdict::kMet) {
+    } else if (objective.verdict != Verdict::kMet &&
+               !has_lost_its_promise(plan.expectations[index].measure, plan_, plan)) {
       outcome.is_undecided = outcome.is_undecided || objective.verdict == Verdict::kInconclusive;
       outcome.unjudged.push_back(objective.text);
     }
