@@ -40,9 +40,9 @@ expect: [p99(view) < 80ms]
 
 
 class Plans(Case):
-    def test_a_plan_sees_the_later_miss_of_a_written_cold_start(self):
+    def test_only_a_cold_start_makes_the_objects_expire_together(self):
         self.napkin(3, "check", EXPIRING)
-        self.assertNotEqual(self.napkin(None, "plan --fix", EXPIRING)[:3], "MET")
+        self.napkin(0, "plan --fix --effort 0", EXPIRING, "cache.warm=settled")
 
     def test_a_later_miss_does_not_blame_the_busiest_part(self):  # the jobs at db make the requests fail
         job = ("components.cron={kind: clients, arrivals: {every: 100s}, calls: db.job, timeout: 1h}",

@@ -239,8 +239,8 @@ class Caches(Pairs):
         self.assertEqual(none, 0)
         self.assertAlmostEqual(back, 0.9, delta=0.03)
 
-    def test_stated_hits_are_in_doubt_while_one_shard_is_down(self):
-        self.assertEqual(self.notices(None, OUTAGE, "memo.hit_ratio=90%", "db.shards=4")["gap"], "doubt")
+    def test_stated_hits_are_a_known_gap_while_one_shard_is_down(self):
+        self.assertEqual(self.notices(None, OUTAGE, "memo.hit_ratio=90%", "db.shards=4")["gap"], "invalid")
 
     def test_a_settled_cache_has_its_stale_objects(self):
         self.assertEqual(self.values(OUTAGE, ["failed(get)"], "memo.stale_for=5min"), [0])
