@@ -32,9 +32,9 @@ components:
     kind: cache
     replicas: 4
     behind: {call: back_rows.read, write: back_rows.write, write_back: "{later}"}
-  aside_rows: {kind: sql, cores: 8, write: {exponential: 4ms}}
-  through_rows: {kind: sql, cores: 8, write: {exponential: 4ms}}
-  back_rows: {kind: sql, cores: 8, write: {exponential: 4ms}}
+  aside_rows: {kind: sql, cores: 8, write: {exponential: 4ms}, locks: none}
+  through_rows: {kind: sql, cores: 8, write: {exponential: 4ms}, locks: none}
+  back_rows: {kind: sql, cores: 8, write: {exponential: 4ms}, locks: none}
 
 run: {seed: 1, duration: 30s}
 
