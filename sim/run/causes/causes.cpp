@@ -77,11 +77,16 @@ void look_for_stale_view(const ScenarioPlan& plan,
       since = std::max(since, decision.time);
     }
   }
-  const bool has_spare = std::ranges::any_of(callee->instances, [&](const InstanceResult& one) {
+  const auto survivors = std::ranges::count_if(callee->instances, [&](const InstanceResult& one) {
     return std::ranges::none_of(result.timeline, [&](const TimelineEvent& other) {
       return other.verb.harm == Harm::kStops && other.hosts.contains(one.address);
     });
   });
+  // Without a new leader, a minority of the copies of a store cannot answer in place of the others.
+  const ScenarioPlan::Part* const part = plan.find_part(cause.component);
+  const bool lacks_majority = part != nullptr && part->plan.profile.instance_steps.size() > 1 &&
+                              since == event.since && 2 * survivors < std::ssize(callee->instances);
+  const bool has_spare = survivors > 0 && !lacks_majority;
   const Time last_call = std::min(cause.until - (stop.until - stop.since), end_of(result, event));
   if (!has_spare || last_call < since + kNoticedWithin ||
       to_seconds(cause.until - since) <

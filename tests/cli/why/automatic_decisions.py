@@ -164,7 +164,7 @@ def full_card_leads_to_an_ejection(napkin):
 def two_zones_lose_the_majority(napkin):
     """The first zone has two of three members."""
     file = system({"users": users(5, "db.write", deadline="2s"), "db": {"kind": "sql", "like": "mongodb"}},
-                  [{"at": "2s", "kill": "ch.zone[0]"}], 30, ["failed(write, after 24s) == 0"],
+                  [{"at": "2s", "kill": "ch.zone[0]", "power_fails": False}], 30, ["failed(write, after 24s) == 0"],
                   regions={"ch": {"zones": 2}})
     check_screen(napkin, file, "db had lost the majority")
     assert check_why(napkin, file, "fault", "db", "regions.ch.zones") == ["3"]

@@ -148,7 +148,7 @@ components:
   users: {kind: clients, arrivals: {poisson: 20/s}, calls: web.buy}
   web: {kind: service, replicas: 1, on: {buy: [{call: db.write}]}}
   db: {kind: sql, replicas: 2, fail_over_after: 3s}
-timeline: [{at: 5s, kill: "eu.zone[0]"}]
+timeline: [{at: 5s, kill: "eu.zone[0]", power_fails: false}]
 run: {duration: 20s}
 expect: [p90(buy) < 200ms]
 """
