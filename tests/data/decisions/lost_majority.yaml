@@ -6,6 +6,6 @@ components:
   db: {kind: sql, replicas: 3, replication: raft, fail_over_after: 1s}
 run: {seed: 1, duration: 12s}
 timeline:
-  - {at: 2s, kill: "east.zone[0]"}
+  - {at: 2s, kill: "east.zone[0]", power_fails: false}
 expect:
   - failed(write, after 6s) == 0
