@@ -6,7 +6,7 @@ all:
 kinds:
   balancer: {users: {calls: it.page}, it: {to: [web.page]}}
   cache: {users: {calls: it.put}}
-  cdn: {users: {calls: it.get}, it: {origin: web.page}}
+  cdn: {users: {calls: it.get}, it: {origin: web.page, warm: empty}}
   controller: {users: {calls: web.page}, it: {watch: utilisation(web), keep: 50%, change: web.replicas, from: 3, to: 9}}
   key_value: {users: {calls: it.put}}
   object_store: {users: {calls: it.put}}

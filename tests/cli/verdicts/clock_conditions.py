@@ -66,8 +66,8 @@ class Formulas(Case):
         self.assertIn("a condition on now acts after 4min, and then", self.napkin(3, "check", TWO_TURNS))
         self.assertIn("MET The objective holds. ", self.napkin(0, "check --load 40/s", TWO_TURNS))
 
-    def test_a_later_state_that_stays_undecided_is_a_doubt(self):
-        self.assertIn("a condition on now acts after 4min", self.napkin(0, "check --effort 200k", TWO_TURNS))
+    def test_a_later_state_that_stays_undecided_is_a_known_gap(self):
+        self.assertIn("a condition on now acts after 4min", self.napkin(3, "check --effort 200k", TWO_TURNS))
 
     def test_a_doubt_names_the_turn_that_the_run_lacks(self):
         self.assertIn("acts after 4min. To include it: --duration 21min", self.napkin(0, "run", TWO_TURNS))

@@ -252,7 +252,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
 
     def test_each_output_has_the_same_notices(self):
         settings = (LEAK, "components.front={kind: balancer, like: nginx, to: [web.view], limit_req: 2}",
-                    "users.calls=front.view", "web.balance=random", EXACT)
+                    "users.calls=front.view", "web.balance=random", EXACT, "accept_gaps=[ignored_setting, leak]")
         checked = self.check(0, WEB, *settings)
         self.assertEqual([one["code"] for one in checked["notices"]], ["ignored_setting", "leak", "no_effect"])
         outputs = {one: self.napkin(0, one, WEB, *settings)
@@ -268,8 +268,10 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
         for command, work in (("plan --max load", 20), ("plan --min cost --vary web.replicas=2..3", 20),
                               ("plan --fix", 40), ("sweep --vary web.cores=1,2", 20)):
             with self.subTest(command):
-                self.assertIn("the leak of web", self.napkin(0, command, WEB, LEAK, "web.cores=1", "run.duration=10s",
-                                                             f"web.on.view=[{{work: {work}ms}}]", EXACT))
+                status = 0 if command.startswith("sweep") else 3  # no run reaches the end of the leak
+                self.assertIn("the leak of web",
+                              self.napkin(status, command, WEB, LEAK, "web.cores=1", "run.duration=10s",
+                                          f"web.on.view=[{{work: {work}ms}}]", EXACT))
 
 
 class Outages(Case):
