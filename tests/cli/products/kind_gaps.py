@@ -12,6 +12,7 @@ GAPS = {path.stem: load(path.read_text(encoding="utf-8"))["gaps"] for path in SO
 def run(changes: Tree) -> Tree:
     parts = merged(merged(TABLE["all"], TABLE["systems"][changes["of"]]), changes)
     del parts["of"]
+    parts["users"] = {key: value for key, value in parts["users"].items() if value != "null"}
     top = {key: parts.pop(key) for key in ("timeline", "regions", "links", "run") if key in parts}
     return result_of(json.dumps({"napkin": 1, "name": "gap", "components": parts} | top))
 

@@ -24,7 +24,7 @@ cases:
     came_back and callee_hung: {of: service, timeline: [{at: 1s, pause: "web[0]"}, {at: 5s, crash: "it[0]"}]}
     came_back and callee_unreachable: {of: service, timeline: [{at: 1s, isolate: "web[0]"}, {at: 5s, crash: "it[0]"}]}
   clients:
-    shared_guard: {of: service, users: {breaker: {}}, timeline: [{at: 2s, kill: it}]}
+    shared_guard: {of: service, users: {users: null, breaker: {}}, timeline: [{at: 2s, kill: it}]}
   instances:
     in_flight > 1000 and with on_demand:
       of: service
