@@ -171,7 +171,7 @@ gaps:
     when: [elected]
     worsens: []
   - what: A restarted member works at once, whereas a real one needs seconds to start and to recover.
-    when: [came_back]
+    when: [came_back and half_out]
     worsens: [outage]
     by: 3s
     one_server: true

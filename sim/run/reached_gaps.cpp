@@ -1,6 +1,7 @@
 #include "sim/run/reached_gaps.h"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <string>
 #include <utility>
@@ -131,6 +132,36 @@ bool shows_path(const InstanceResult& instance, const std::string& path) {
     return path == "busy_" + one.name &&
            (one.utilisation >= kBusyFrom || one.refused > 0 ||
             10 * std::ranges::count_if(one.windows, is_busy) > std::ssize(one.windows));
+  });
+}
+
+/// True if the host is out at this time, or may still be starting. Only a fault has known times, so
+/// a host that something else has stopped, such as a roll, always counts.
+bool may_be_out_at(const Host& host, Time time, const std::vector<TimelineEvent>& timeline) {
+  constexpr Duration kStartMax = 30s;
+  bool has_fault = false;
+  for (const TimelineEvent& event : timeline) {
+    const bool is_hit = event.hosts.contains(host.name());
+    const bool may_be_cut = event.verb.harm == Harm::kSeparates && event.hosts.empty();
+    if (event.is_fault() && (is_hit || may_be_cut) && event.since <= time &&
+        (!event.until || time - kStartMax < *event.until)) {
+      return true;
+    }
+    has_fault = has_fault || (is_hit && event.is_fault() && event.verb.harm == Harm::kStops);
+  }
+  return !has_fault && host.crashes() > 0;
+}
+
+/// True if half of the servers of a shard were out together, or shortly after each other.
+bool had_half_out(const Component& component, const std::vector<TimelineEvent>& timeline) {
+  return std::ranges::any_of(timeline, [&](const TimelineEvent& event) {
+    std::map<std::string, int> leads;  // by shard: the servers that are out, less the others
+    for (const Endpoint* const one : component.endpoints()) {
+      const std::string& name = one->host().name();
+      leads[name.substr(0, name.find_last_of('.'))] +=
+          may_be_out_at(one->host(), event.since, timeline) ? 1 : -1;
+    }
+    return std::ranges::any_of(leads, [](const auto& one) { return one.second >= 0; });
   });
 }
 
@@ -282,6 +313,9 @@ class TakenPaths {
       const double copies = quantity_of(part, "replicas");
       return failed >= copies &&
              (copies <= 1 || 2 * failed > static_cast<double>(component.endpoints().size()));
+    }
+    if (path == "half_out") {
+      return had_half_out(component, result_.timeline);
     }
     if (path == "several_regions") {
       const auto is_elsewhere = [&](const ScenarioPlan::Part& one) {

@@ -189,6 +189,8 @@ RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
     skipper_->complete(result);
   }
   result.warm_up_rule = "as written";
+  result.timeline = timeline_->events();
+  std::ranges::move(controllers_->events(), std::back_inserter(result.timeline));
   warn_of_gaps(plan_, components_, result);
   measurement_->finish(result.duration);
   if (complete && check_alarm.has_stopped_a_check()) {
@@ -207,8 +209,6 @@ RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
   result.steady = is_steady();
   result.has_constant_load = has_constant_load();
   result.replay = replay_ ? replay_->finish() : Replay{};
-  result.timeline = timeline_->events();
-  std::ranges::move(controllers_->events(), std::back_inserter(result.timeline));
   result.events_pending_maximum = pending_max_;
   result.overloads = load_watch_.overloads(result.timeline);
   audit_components(components_, world_, instant_of(measured_from_), result.audit);

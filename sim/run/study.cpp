@@ -14,6 +14,7 @@
 #include "sim/run/conclude.h"
 #include "sim/run/intentions.h"
 #include "sim/run/later/afterwards.h"
+#include "sim/run/later/open_failovers.h"
 #include "sim/run/risks.h"
 #include "sim/run/simulation.h"
 #include "sim/run/tipping.h"
@@ -273,6 +274,9 @@ RunResult run_replications(const ScenarioPlan& plan,
       one.complete = false;
       one.incomplete_reason = "stopped by run.replications_max, " + stopping_rule;
     }
+  }
+  if (!steering.ends_with_run && steering.pacing == nullptr) {
+    finish_failovers(plan, chosen, static_cast<std::uint64_t>(study.later_effort), usable);
   }
   return conclude(plan, usable);
 }

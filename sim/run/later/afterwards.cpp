@@ -65,6 +65,21 @@ void forget_headroom(RunResult& result) {
   }
 }
 
+/// A run shows an overload of the steady state only after the phases that lead to this state.
+void date_steady_overloads(std::vector<SlowProcess>& unreached) {
+  Time settled{0};
+  for (const SlowProcess& one : unreached) {
+    if (leads_to_steady_state(one) && !one.is_likely_harmless && one.next_phase < kNever) {
+      settled = std::max(settled, one.next_phase);
+    }
+  }
+  for (SlowProcess& one : unreached) {
+    if (one.type == PhaseType::kOverload) {
+      one.next_phase = std::max(one.next_phase, settled);
+    }
+  }
+}
+
 /// The arithmetic of the end states decides between inconclusive, a doubt, and nothing.
 void judge_unreached(const ScenarioPlan& plan,
                      const std::vector<std::size_t>& tested,
@@ -77,6 +92,7 @@ void judge_unreached(const ScenarioPlan& plan,
         one.type == PhaseType::kWriteBack || (is_turn(one) && one.next_phase < result.duration);
     return std::tuple(says_little, one.next_phase, one.type, one.subject, one.detail);
   });
+  date_steady_overloads(unreached);
   bool has_doubt = false;
   std::vector<std::string> endangered;
   for (const SlowProcess& process : unreached) {

@@ -36,14 +36,6 @@ const ResourceResult* measured_resource(const ResourceForecast& forecast, const 
   return busiest;
 }
 
-/// True if the steady state may still differ from what the run has measured.
-bool leads_to_steady_state(const SlowProcess& process) {
-  using enum PhaseType;
-  return process.type == kCreditsEnd || process.type == kWaitsEnd || process.type == kCacheFades ||
-         process.type == kWriteBack || process.type == kRareRequest ||
-         (process.type == kScaling && !process.is_open_ended);
-}
-
 /// True if the run has had room, or has rejected the excess. Evenly spaced requests may also fill a
 /// resource exactly, without any queue.
 bool refutes(const RunResult& result, const ResourceForecast& full, bool has_settled) {
@@ -59,6 +51,13 @@ bool refutes(const RunResult& result, const ResourceForecast& full, bool has_set
 }
 
 }  // namespace
+
+bool leads_to_steady_state(const SlowProcess& process) {
+  using enum PhaseType;
+  return process.type == kCreditsEnd || process.type == kWaitsEnd || process.type == kCacheFades ||
+         process.type == kWriteBack || process.type == kRareRequest ||
+         (process.type == kScaling && !process.is_open_ended);
+}
 
 void add_calculated_overloads(const ScenarioPlan& plan,
                               const RunResult& result,

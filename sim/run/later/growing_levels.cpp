@@ -1,6 +1,7 @@
 // Finds the levels, such as lags and sizes, that grow towards the limits of their objectives.
 #include <algorithm>
 #include <optional>
+#include <vector>
 
 #include "sim/base/ranges.h"
 #include "sim/run/later/later_objectives.h"
@@ -29,18 +30,41 @@ std::optional<LevelGrowth> growth_at_end(const NamedSeries& lag) {
              : std::nullopt;
 }
 
+/// The lowest value in each of so many equal parts of the time.
+std::vector<double> floors_of_level(const NamedSeries& level, std::size_t parts) {
+  const std::size_t size = level.values.size();
+  const auto first = level.values.begin();
+  std::vector<double> floors;
+  for (std::size_t part = 0; part < parts; ++part) {
+    floors.push_back(
+        *std::min_element(first + static_cast<std::ptrdiff_t>(part * size / parts),
+                          first + static_cast<std::ptrdiff_t>((part + 1) * size / parts)));
+  }
+  return floors;
+}
+
+/// Four floors of a steady level can also rise by chance. Shorter parts tell that from a trend:
+/// their floors then fall about as far as they rise, or have only a jump or two.
+bool rises_throughout(const NamedSeries& level) {
+  constexpr std::size_t kParts = 8;
+  constexpr int kRisesMin = 3;
+  constexpr double kTimesFall = 4;
+  const std::vector<double> floors = floors_of_level(level, kParts);
+  double fall = 0;
+  int rises = 0;
+  for (std::size_t part = 1; part < kParts; ++part) {
+    fall = std::max(fall, floors[part - 1] - floors[part]);
+    rises += floors[part] > floors[part - 1] ? 1 : 0;
+  }
+  const double rise = std::min(floors[kParts - 2], floors.back()) - std::min(floors[0], floors[1]);
+  return rises >= kRisesMin && rise > kTimesFall * fall;
+}
+
 /// Noise moves the peaks of a level, and hardly its lowest values. So a level grows if the lowest
 /// value of each quarter is above that of the quarter before, and the steps do not fade.
 std::optional<LevelGrowth> growth_of_floor(const NamedSeries& level) {
   constexpr std::size_t kParts = 4;
-  const std::size_t size = level.values.size();
-  double floors[kParts] = {};
-  for (std::size_t part = 0; part < kParts; ++part) {
-    const auto first = level.values.begin();
-    floors[part] =
-        *std::min_element(first + static_cast<std::ptrdiff_t>(part * size / kParts),
-                          first + static_cast<std::ptrdiff_t>((part + 1) * size / kParts));
-  }
+  const std::vector<double> floors = floors_of_level(level, kParts);
   const double step = floors[3] - floors[2];
   const double seconds = 1e-9 * static_cast<double>(level.times_ns.back() - level.times_ns.front());
   const bool grows = floors[0] <= floors[1] && floors[1] < floors[2] &&
@@ -74,6 +98,8 @@ void add_growing_levels(const ScenarioPlan& plan,
                         SlowProcesses& all) {
   constexpr std::size_t kSamplesMin = 16;
   constexpr double kBeyondLimit = 1.1;
+  // A longer run can test a forecast for so many times the measured time. A later one needs more.
+  constexpr double kTimesTestable = 30;
   for (const Expectation& objective : plan.expectations) {
     const Measure& measure = objective.measure;
     if (later_use_of(objective, result.steady) != LaterUse::kLevel ||
@@ -87,10 +113,11 @@ void add_growing_levels(const ScenarioPlan& plan,
       std::optional<LevelGrowth> growth =
           measure.kind == QuantityKind::kDuration ? growth_at_end(*series) : std::nullopt;
       growth = growth ? growth : growth_of_floor(*series);
-      if (growth) {
-        const double left = kBeyondLimit * objective.limit.value - series->values.back();
+      const double left = kBeyondLimit * objective.limit.value - series->values.back();
+      if (growth && (growth->is_certain || rises_throughout(*series) ||
+                     left < growth->per_second * kTimesTestable * to_seconds(result.measured()))) {
         all.add({.type = PhaseType::kLevelGrows,
-                 .subject = to_text(measure),
+                 .subject = objective.name.text,
                  .next_phase = time_after(all.now(), left / growth->per_second),
                  .harm_least = growth->is_certain ? 1.0 : 0.0,
                  .objective = objective.text});

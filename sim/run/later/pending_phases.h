@@ -30,6 +30,9 @@ void add_growing_levels(const ScenarioPlan& plan,
                         const std::vector<NamedSeries>& courses,
                         SlowProcesses& all);
 
+/// True if the steady state may still differ from what the run has measured.
+[[nodiscard]] bool leads_to_steady_state(const SlowProcess& process);
+
 /// Adds the overloads that the arithmetic finds and the result does not refute. Call it last,
 /// because a run refutes nothing while other phases may still bring the overload about.
 void add_calculated_overloads(const ScenarioPlan& plan,

@@ -49,21 +49,14 @@ class PhaseFollower {
                 const RunResult& written,
                 const std::vector<std::size_t>& tested,
                 std::uint64_t effort)
-      : written_(written), later_(plan), effort_(effort), judge_(plan, written, tested) {
+      : written_(written),
+        later_(plan_after_end(plan, written)),
+        effort_(effort),
+        judge_(plan, written, tested) {
     later_.expectations = judge_.objectives();
-    later_.claims.clear();
-    later_.until.reset();
-    later_.compared.reset();
-    later_.keys.run.trace = false;
     period_ = repeating_day(plan, written);
-    later_.load_stays_from = period_ > 0s ? kTimeMax : written.duration;
     const auto most = static_cast<std::int64_t>(effort);
     later_.keys.run.budget.events = std::min(later_.keys.run.budget.events.value_or(most), most);
-    for (TimelineEntry& entry : later_.keys.timeline) {
-      if (entry.when.mtbf) {
-        entry.when.until = std::min(entry.when.until.value_or(kTimeMax), written.duration);
-      }
-    }
   }
 
   LaterCourse run(std::vector<SlowProcess> pending, Replications::Options options) && {
@@ -255,6 +248,21 @@ class PhaseFollower {
 };
 
 }  // namespace
+
+ScenarioPlan plan_after_end(const ScenarioPlan& plan, const RunResult& written) {
+  ScenarioPlan later(plan);
+  later.claims.clear();
+  later.until.reset();
+  later.compared.reset();
+  later.keys.run.trace = false;
+  later.load_stays_from = repeating_day(plan, written) > 0s ? kTimeMax : written.duration;
+  for (TimelineEntry& entry : later.keys.timeline) {
+    if (entry.when.mtbf) {
+      entry.when.until = std::min(entry.when.until.value_or(kTimeMax), written.duration);
+    }
+  }
+  return later;
+}
 
 LaterCourse run_on(const ScenarioPlan& plan,
                    const RunResult& written,

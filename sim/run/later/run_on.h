@@ -34,4 +34,7 @@ struct LaterCourse {
                                  const Replications::Options& options,
                                  std::uint64_t effort);
 
+/// The plan of a run that goes on past the written end, with no new random faults or spikes.
+[[nodiscard]] ScenarioPlan plan_after_end(const ScenarioPlan& plan, const RunResult& written);
+
 }  // namespace napkin

@@ -31,6 +31,7 @@ cases:
   primary_dies: {timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
   primary_hangs: {timeline: [{at: 2s, pause: "it.shard[0].primary"}]}
   primary_hands_over: {timeline: [{at: 2s, do: it.switch_over}]}
+  majority_restarts: {timeline: [{at: 2s, kill: "it.shard[0].node[1]"}, {at: 2s, kill: "it.shard[0].node[2]", for: 2s}]}
   primary_crashes: {duration: 40s, timeline: [{at: 2s, crash: "it.shard[0].primary"}]}
   primary_is_cut_off: {duration: 70s, timeline: [{at: 2s, isolate: "it.shard[0].primary", for: 40s}]}
   quick_fail_over: {it: {fail_over_after: 2s}, timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
@@ -132,7 +133,7 @@ gaps:
     retryable write: primary_dies
     read concern: primary_is_cut_off
     flow control: slow_log
-    restarted member: primary_crashes
+    restarted member: majority_restarts
     16 MiB: large_values
   mysql: {one thread: slow_log, new source: quick_fail_over}
   nats: {own server: server_hangs, loss of power: all_lose_power, leader of its own: server_dies}

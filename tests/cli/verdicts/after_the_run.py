@@ -326,7 +326,77 @@ run:""")
             self.assertEqual(self.facts(checked, code)["phase"], "slow_requests")
 
 
+class FalseAlarms(Later):
+    ORDERS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: api.order, timeout: 5s}
+  api: {kind: service, replicas: 2, on: {order: [{work: 3ms}, {call: orders.publish}]}}
+  orders: {like: sqs, consumers: [{call: worker.save, workers: 20, timeout: 10s, attempts: 100}]}
+  worker: {kind: service, replicas: 2, on: {save: [{work: 2ms}, {call: db.write, timeout: 2s}]}}
+  db: {like: rds_multi_az, cores: 4, write: 3ms}
+timeline: [{at: 5s, kill: "db.shard[0].primary"}]
+run: {duration: 120s}
+expect: [error_rate(order) < 0.1%, p99(order) < 300ms, lost(orders) == 0, lost(db) == 0]
+"""
+
+    def test_a_lag_that_a_crash_has_raised_once_does_not_grow(self):  # the workers are 17% busy
+        self.checked(0, """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: api.signup, timeout: 5s}
+  api: {kind: service, replicas: 2, on: {signup: [{work: 4ms}, {call: mails.publish}]}}
+  mails: {like: sqs, consumers: [{call: mailer.send, workers_each: 20, timeout: 30s}]}
+  mailer: {kind: service, replicas: 3, on: {send: [{work: 3ms}, {wait: {p50: 170ms, p99: 600ms}}]}}
+timeline: [{at: 20s, kill: "mailer[0]", for: 30s}]
+run: {duration: 120s}
+expect: [p99(signup) < 300ms, lag(mails) < 90s, lost(mails) == 0]
+""")
+
+    def test_a_backlog_during_a_failover_is_no_overload(self):  # a failover takes 60 to 120 s
+        self.checked(0, self.ORDERS)
+
+    def test_a_run_that_ends_in_a_failover_advises_a_longer_one(self):
+        said = self.napkin(3, "run", self.ORDERS, "run.replications=5")
+        self.assertRegex(said, r"may not have ended. To include it: --duration \d{3}s")
+        self.assertNotIn("add capacity", said)
+
+    def test_a_slow_restart_matters_only_if_the_majority_needs_that_member(self):
+        members = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: db.write, timeout: 30s}
+  db: {like: mongodb, write: 1ms}
+run: {duration: 50s}
+expect: [error_rate(write) < 5%]
+"""
+        first = '{at: 5s, kill: "db.shard[0].node[0]", for: 20s}'
+        self.checked(0, members, f"timeline=[{first}]")
+        second = '{at: 6s, kill: "db.shard[0].node[1]", for: 2s}'
+        self.assertIn("slow_restart", self.napkin(3, "check", members, f"timeline=[{first}, {second}]"))
+
+    def test_a_pause_of_the_consumers_does_not_harm_the_publishers(self):  # the pause is 7 s, or 140 messages
+        stream = """
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: log.publish, timeout: 1s}
+  log: {like: nats, publisher: {retry: null}, consumers: [{call: worker.handle}]}
+  worker: {kind: service, on: {handle: [{work: 1ms}]}}
+timeline: [{at: 10s, kill: log.leader}]
+run: {duration: 35s, replications: 5}
+"""
+        self.napkin(0, "run", stream, "expect=[failed(publish) < 200, length(log) < 5000]")
+        self.assertIn("consumer_leader", self.napkin(3, "run", stream, "expect=[length(log) < 100]"))
+
+
 class OutOfReach(Later):
+    def test_the_advised_run_reaches_the_end_of_the_credits(self):  # 576 credits at 36 an hour last 16 h
+        burstable = """
+machines: {box: {type: t4g.medium}}
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: app.page}
+  app: {kind: service, machine: box, cores: 2, on: {page: [{work: 10ms}]}}
+run: {duration: 60s}
+expect: [p99(page) < 200ms]
+"""
+        self.assertRegex(self.facts(self.checked(3, burstable, effort="0"))["until"], r"^2[3-6]h$")
+
     def test_the_arithmetic_decides_between_inconclusive_a_doubt_and_nothing(self):
         self.assertEqual(self.facts(self.checked(3, system("quota"), effort="0"))["phase"], "allowance_ends")
         self.assertEqual(self.notices(0, system("cron")), {"later_phase": "doubt"})
