@@ -94,12 +94,19 @@ bool mentions_call_guard(const Node& node) {
   return is_found;
 }
 
+bool gives_call_guard(const Node& node) {
+  bool is_found =
+      mentions_call_guard(node.at("client")) || mentions_call_guard(node.at("publisher"));
+  for_each_child(node, [&](const Node& one) { is_found = is_found || gives_call_guard(one); });
+  return is_found;
+}
+
 /// The explained scenario must not state such a default. The default bandwidth of a component
 /// outside the system limits only what it sends, and a written one also what it receives. Written
-/// users each have their own retry budget, breaker and throttle.
-bool acts_otherwise_if_written(const KeyInfo& key, const Node& map) {
+/// users each have their own retry budget, breaker and throttle, which a callee may give them too.
+bool acts_otherwise_if_written(const KeyInfo& key, const Node& map, const Node& root) {
   if (key.name == "users") {
-    return mentions_call_guard(map);
+    return mentions_call_guard(map) || gives_call_guard(root);
   }
   return key.name == "bandwidth" && is_among(map.at("belongs_to").text(), "users provider test");
 }
@@ -107,7 +114,7 @@ bool acts_otherwise_if_written(const KeyInfo& key, const Node& map) {
 class Explainer {
  public:
   /// `names` may be null.
-  explicit Explainer(const QuantityNames* names) : names_(names) {}
+  Explainer(const Node& root, const QuantityNames* names) : root_(root), names_(names) {}
 
   std::vector<ExplainedLine> lines;
   std::vector<DefaultInForce> defaults_in_force;
@@ -153,7 +160,7 @@ class Explainer {
           lines.pop_back();
         }
       } else if (!object) {
-        if (!acts_otherwise_if_written(key, given)) {
+        if (!acts_otherwise_if_written(key, given, root_)) {
           named(key.name, key.value, default_node(key), path, indent);
         }
         defaults_in_force.push_back({child_path(path, key.name), *key.default_text});
@@ -291,6 +298,7 @@ class Explainer {
     lines.push_back({std::move(path), indent, std::move(text), std::move(origin)});
   }
 
+  Node root_;
   const QuantityNames* names_;
   std::vector<const DeclarationInfo*> parents_;
 };
@@ -344,14 +352,14 @@ std::string comment(const std::string& origin, std::size_t indent, std::size_t w
 std::vector<ExplainedLine> explain(const DeclarationInfo& declaration,
                                    const Node& root,
                                    const QuantityNames& names) {
-  Explainer explainer(&names);
+  Explainer explainer(root, &names);
   explainer.map(declaration, root, "", 0);
   return std::move(explainer.lines);
 }
 
 std::vector<DefaultInForce> defaults_in_force(const DeclarationInfo& declaration,
                                               const Node& root) {
-  Explainer explainer(nullptr);
+  Explainer explainer(root, nullptr);
   explainer.map(declaration, root, "", 0);
   return std::move(explainer.defaults_in_force);
 }
