@@ -214,6 +214,12 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
   if (!objective.value || objective.failed) {
     return fmt::format("{}: {}.", objective.text, objective.reason);
   }
+  if (const std::optional<RunSpread>& spread = objective.spread;
+      spread && objective.limit == 0 && spread->lowest == 0 && spread->highest >= 1 &&
+      *objective.value < 1 && !objective.comparison.starts_with('>') && objective.unit != "ratio") {
+    return fmt::format(
+        "{} is above 0 in {} of {} runs; {}.", text.text, spread->missed, spread->runs, wanted);
+  }
   const std::string value = beside_limit(*objective.value, objective);
   if (text.function == "error_rate") {
     return fmt::format("{} of {} requests fail; {}.", value, before_requests(text.target), wanted);

@@ -44,6 +44,20 @@ void note_open_loss(const char* measure,
   }
 }
 
+void note_lacking_copy(const std::string& store,
+                       const std::string& text,
+                       bool is_only_rebuilt,
+                       Notices& notices) {
+  notices.add(NoticeCode::kFewCopies, store, text);
+  if (is_only_rebuilt) {
+    notices.add(NoticeCode::kCutOff,
+                "restore_time(" + store + ")",
+                worded("a replica of {store} has not finished its new copy, and restore_time "
+                       "measures only backups; plan --move gives the time of the copy",
+                       {{"store", store}}));
+  }
+}
+
 }  // namespace
 
 /// A primary that is paused or cut off is replaced without a crash. Its last acknowledgement then
@@ -104,7 +118,7 @@ void ShardedStore::report_notices(Notices& notices) const {
   }
   for (std::size_t shard = 0; shard < shards(); ++shard) {
     if (const std::string text = lack_of_copies(shard); !text.empty()) {
-      notices.add(NoticeCode::kFewCopies, name(), text);
+      note_lacking_copy(name(), text, !has_no_copy(shard) && restores_ordered_ == 0, notices);
     }
   }
   note_outdated_readers(notices);
