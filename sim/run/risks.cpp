@@ -17,6 +17,7 @@
 #include "sim/measure/measure_table.h"
 #include "sim/model/part_product.h"
 #include "sim/run/intentions.h"
+#include "sim/spec/timeline_entry.h"
 
 namespace napkin {
 
@@ -55,9 +56,13 @@ double further_outage(const Risk& risk, double outage) {
 
 class RiskScales {
  public:
-  explicit RiskScales(const RunResult& result) : result_(result) {
-    // Without an event, the limitation comes from the load, which lasts for the whole run.
-    const bool is_calm = result.timeline.empty();
+  RiskScales(const ScenarioPlan& plan, const RunResult& result) : result_(result) {
+    // Without an event, the limitation comes from the load, which lasts for the whole run. A random
+    // fault may come at any time.
+    const bool is_calm = result.timeline.empty() ||
+                         std::ranges::any_of(plan.keys.timeline, [](const TimelineEntry& one) {
+                           return one.when.mtbf.has_value();
+                         });
     trouble_ = {is_calm ? 0 : to_seconds(result.duration),
                 is_calm ? to_seconds(result.duration) : 0};
     for (const TimelineEvent& event : result.timeline) {
@@ -271,7 +276,7 @@ bool is_open_gap(const Notice& gap, Standard standard) {
 
 /// The gaps that withhold "met" from this objective.
 Notices gaps_before(const ScenarioPlan& plan, const RunResult& result, std::size_t index) {
-  const RiskScales scales(result);
+  const RiskScales scales(plan, result);
   return result.notices.only([&](const Notice& one) {
     return one.withholds && endangers_objective(plan, result, scales, one, index);
   });
@@ -280,7 +285,7 @@ Notices gaps_before(const ScenarioPlan& plan, const RunResult& result, std::size
 }  // namespace
 
 void weigh_risks(const ScenarioPlan& plan, RunResult& result, bool has_looked_further) {
-  const RiskScales scales(result);
+  const RiskScales scales(plan, result);
   for (Notice& notice : result.notices.all) {
     if (!notice.is_gap()) {
       continue;

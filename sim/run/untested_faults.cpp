@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -12,6 +14,7 @@
 #include "sim/component/machines.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/traffic.h"
+#include "sim/random/math.h"
 #include "sim/spec/random_faults.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/timeline/timeline.h"
@@ -47,33 +50,139 @@ Risk risk_of_absent(const RandomFault& fault, const RunResult& result) {
   return risk;
 }
 
-/// A random fault may not have come.
-void note_absent_faults(const ScenarioPlan& plan,
-                        std::span<const RunResult> replications,
-                        RunResult& result) {
-  std::set<std::size_t> begun;
-  for (const RunResult& one : replications) {
-    for (const TimelineEvent& event : one.timeline) {
-      if (!event.name.empty()) {
-        begun.insert(event.entry);
+/// What the runs have seen of a random fault. Times are in seconds.
+struct FaultExposure {
+  double measured = 0;  // in all runs
+  double down = 0;      // within that time, summed over the hosts
+  double longest = 0;   // of one fault, until its end or that of its run
+  std::int64_t most_at_once = 0;
+  bool is_complete = true;  // no run has left out some of its events
+};
+
+FaultExposure exposure_to(std::size_t entry,
+                          const RandomFault& fault,
+                          std::span<const RunResult> replications) {
+  FaultExposure seen;
+  for (const RunResult& run : replications) {
+    seen.measured += to_seconds(run.measured());
+    std::vector<Time> ends;
+    for (const TimelineEvent& event : run.timeline) {
+      if (event.entry != entry || event.name.empty()) {
+        continue;
       }
+      const Time end = fault.is_moment ? event.since + fault.length
+                                       : std::min(event.until.value_or(kTimeMax), run.duration);
+      seen.down += std::max(0.0, to_seconds(end - std::max(event.since, run.warm_up)));
+      seen.longest = std::max(seen.longest, to_seconds(end - event.since));
+      ends.push_back(end);
+      seen.most_at_once = std::max<std::int64_t>(
+          {seen.most_at_once, 1, std::ranges::count_if(ends, [&event](Time one) {
+             return one > event.since;
+           })});
+    }
+    seen.is_complete = seen.is_complete && ends.size() < Timeline::kEventsMax;
+  }
+  return seen;
+}
+
+/// The chance that more than `most` of `count` independent hosts have a fault.
+double chance_of_more_faults(std::int64_t most, std::int64_t count, double share) {
+  double log_chance = static_cast<double>(count) * math::log(share);  // that all have it
+  double sum = 0;
+  for (std::int64_t down = count; down > most; --down) {
+    sum += math::exp(log_chance);
+    log_chance += math::log(static_cast<double>(down) / static_cast<double>(count - down + 1) *
+                            (1 - share) / share);
+  }
+  return sum;
+}
+
+/// Runs begin without a fault, so short ones have too little of it. Its harm grows with its time.
+/// If most hosts have it at once, and no run has shown so many, all requests may fail. Nothing if
+/// the runs have seen enough.
+std::optional<Risk> risk_of_too_few(const RandomFault& fault,
+                                    const FaultExposure& seen,
+                                    const RunResult& result) {
+  constexpr double kSmallestShortfall = 1.05;
+  constexpr double kSmallestOverlap = 1e-6;
+  const double length = to_seconds(fault.length);
+  const double share = length / (to_seconds(fault.mtbf) + length);
+  const double times = fault.count() * share * seen.measured / seen.down;
+  const auto count = static_cast<std::int64_t>(fault.count());
+  const double overlap =
+      chance_of_more_faults(std::max(seen.most_at_once, count / 2), count, share);
+  if (times < kSmallestShortfall && overlap < kSmallestOverlap) {
+    return std::nullopt;
+  }
+  Risk risk = risk_of_absent(fault, result);
+  risk.worsens = {std::string(Risk::kOutage)};
+  risk.seconds = overlap * to_seconds(result.measured());
+  risk.times = std::max(times, 1.0);
+  risk.amount = 0;
+  // No factor applies to a latency, but a run that has missed its limit shows what the fault does.
+  for (const ExpectationResult& one : result.expectations) {
+    const double tail = 1 - one.measure.quantile.value_or(1);
+    if (times >= kSmallestShortfall && one.spread && one.spread->missed > 0 &&
+        (one.measure.quantile || one.measure.function == "mean") && fault.count() * share > tail) {
+      risk.worsens.push_back(one.text);
     }
   }
+  return risk;
+}
+
+/// The risk of a random fault that the runs have not tested. Nothing if they have.
+std::optional<Risk> risk_of_random(const TimelineEntry& entry,
+                                   const RandomFault& fault,
+                                   const FaultExposure& seen,
+                                   const RunResult& result) {
+  const std::string event = "\"" + entry.describe() + "\"";
+  if (seen.most_at_once == 0) {
+    Risk risk = risk_of_absent(fault, result);
+    risk.effect = event + " came in no run";
+    return risk;
+  }
+  // Only a fault that comes and goes for ever has a share of the time.
+  if (entry.when.until || !(entry.when.mttr || entry.when.lasting || fault.is_moment) ||
+      result.expectations.empty()) {
+    return std::nullopt;
+  }
+  if (seen.longest < to_seconds(fault.length) / 2 || seen.down <= 0) {
+    Risk risk = risk_of_absent(fault, result);
+    risk.effect = "the runs saw only a small part of " + event;
+    return risk;
+  }
+  std::optional<Risk> risk = seen.is_complete ? risk_of_too_few(fault, seen, result) : std::nullopt;
+  if (risk) {
+    risk->effect = "the runs saw less of " + event + " than a long time would bring";
+  }
+  return risk;
+}
+
+/// A random fault may not have come, or not as much as its rate says.
+void note_random_faults(const ScenarioPlan& plan,
+                        std::span<const RunResult> replications,
+                        RunResult& result) {
   const std::vector<TimelineEntry>& timeline = plan.keys.timeline;
   for (std::size_t index = 0;
        index < timeline.size() && result.timeline.size() < Timeline::kEventsOfAllMax;
        ++index) {
-    if (const TimelineEntry& entry = timeline[index]; entry.when.mtbf && !begun.contains(index)) {
-      Risk risk = risk_of_absent(random_fault_of(entry, plan), result);
-      risk.effect = "\"" + entry.describe() + "\" came in no run";
-      Wording wording = worded(
-          "{event} came in no run; make run.duration longer than its mtbf, or "
-          "write at",
-          {{"event", entry.describe()}});
+    const TimelineEntry& entry = timeline[index];
+    if (!entry.when.mtbf) {
+      continue;
+    }
+    const RandomFault fault = random_fault_of(entry, plan);
+    const FaultExposure seen = exposure_to(index, fault, replications);
+    if (std::optional<Risk> risk = risk_of_random(entry, fault, seen, result)) {
+      Wording wording =
+          worded(seen.most_at_once == 0
+                     ? "{event} came in no run; make run.duration longer than its mtbf, or write at"
+                     : "the runs saw too little of {event}; make run.duration several times its "
+                       "mtbf and mttr, or write at",
+                 {{"event", entry.describe()}});
       result.notices.add_gap(NoticeCode::kUnjudged,
                              "the fault of " + entry.verb->target(),
                              std::move(wording),
-                             std::move(risk),
+                             std::move(*risk),
                              position_of(entry.mark()));
     }
   }
@@ -211,7 +320,7 @@ void weigh_short_crashes(const ScenarioPlan& plan, RunResult& result) {
 void note_untested_faults(const ScenarioPlan& plan,
                           std::span<const RunResult> replications,
                           RunResult& result) {
-  note_absent_faults(plan, replications, result);
+  note_random_faults(plan, replications, result);
   weigh_short_crashes(plan, result);
   // A command tries its faults on every design, whether or not that design has a use for the
   // target.

@@ -11,12 +11,6 @@
 
 namespace napkin {
 
-namespace {
-
-constexpr std::size_t kEventsMax = 100;  // of one entry
-
-}  // namespace
-
 /// Schedules one effect: the pending event is its next start or end.
 class Timeline::Recurrence final : public Event {
  public:

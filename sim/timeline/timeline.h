@@ -14,6 +14,7 @@ namespace napkin {
 /// it affects.
 class Timeline {
  public:
+  static constexpr std::size_t kEventsMax = 100;        // of one entry
   static constexpr std::size_t kEventsOfAllMax = 1000;  // a timeline may have thousands of entries
 
   /// Schedules every entry. All arguments must outlive the timeline.
