@@ -235,14 +235,18 @@ void note_given_up(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
+bool is_of_uncounted_writes(const Notice& notice) {
+  return notice.risk && find_in(notice.values, "since_seconds", &NoticeValue::name) != nullptr;
+}
+
 /// Writes that a fault may have lost concern only the objectives that they would break, and whose
 /// windows include that time.
 void narrow_unsafe_writes(const ScenarioPlan& plan, RunResult& result) {
   for (Notice& notice : result.notices.all) {
-    const NoticeValue* const since = find_in(notice.values, "since_seconds", &NoticeValue::name);
-    if (notice.code != NoticeCode::kBestCaseLog || !notice.risk || since == nullptr) {
+    if (!is_of_uncounted_writes(notice)) {
       continue;
     }
+    const NoticeValue* const since = find_in(notice.values, "since_seconds", &NoticeValue::name);
     notice.risk->worsens.clear();
     for (const std::size_t index : objectives_on(plan, notice.risk->component, "lost")) {
       const Time end = plan.expectations[index].measure.window.end.value_or(kTimeMax);
@@ -256,7 +260,7 @@ void narrow_unsafe_writes(const ScenarioPlan& plan, RunResult& result) {
     }
   }
   std::erase_if(result.notices.all, [](const Notice& one) {
-    return one.code == NoticeCode::kBestCaseLog && one.risk && one.risk->worsens.empty();
+    return is_of_uncounted_writes(one) && one.risk->worsens.empty();
   });
 }
 

@@ -7,6 +7,7 @@
 #include "models/common/calls/open_connections.h"
 #include "models/common/locks/held_resource.h"
 #include "models/common/steps/bounded.h"
+#include "models/common/steps/owed_writes.h"
 #include "models/common/steps/step_runner.h"
 #include "sim/base/ranges.h"
 #include "sim/net/world.h"
@@ -210,6 +211,9 @@ Task<Status> StepRunner::run_block(const StepAction& action, StepFrame& frame, T
     co_return status;
   }
   const Status own = status;
+  if (frame.owes && !is_answer(own)) [[unlikely]] {
+    frame.debt->fail(action);
+  }
   if (const StepActions* const next = steps_after(action, status)) {
     status = co_await run_actions(*next, frame, deadline);
   }

@@ -4,6 +4,7 @@
 
 #include "models/common/calls/ring_note.h"
 #include "models/common/calls/sharded_callee.h"
+#include "models/common/steps/owed_writes.h"
 #include "models/common/steps/step_runner.h"
 
 namespace napkin::components {
@@ -24,7 +25,8 @@ StepRunner::StepRunner(Host& host,
     : host_(host),
       held_(held),
       random_(host.region().seed(), host.name(), operation),
-      program_(program) {
+      program_(program),
+      owed_(OwedWrites::add_to(host, program, directory)) {
   for (const Step* const step : program_.calls) {
     const std::string purpose =
         "call " + step->call->text() + " in " + operation + " " + std::to_string(callers_.size());
@@ -78,6 +80,9 @@ Caller::Counts StepRunner::counts() const {
 }
 
 void StepRunner::restart_statistics() {
+  if (owed_ != nullptr) {
+    owed_->restart_statistics();
+  }
   for (const auto& caller : callers_) {
     caller->restart_statistics();
   }

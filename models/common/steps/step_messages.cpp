@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/common/calls/call_timeout.h"
+#include "models/common/steps/owed_writes.h"
 #include "models/common/steps/step_runner.h"
 
 namespace napkin::components {
@@ -46,6 +47,9 @@ void StepRunner::publish(const StepAction& action, const StepFrame& frame, Time 
   const MessageTarget& target = targets_[action.number];
   Request sent = request_for(action, frame, deadline);
   sent.operation = target.call.operation;
+  if (frame.owes) [[unlikely]] {
+    frame.debt->confirm(action);  // the OneWayBook counts its fate
+  }
   if (!target.repeater) [[likely]] {
     post(host_, *target.client.target, sent);
     return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/common/steps/clock_analysis.h"
+#include "models/common/steps/owed_writes.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 
@@ -334,7 +335,9 @@ StepProgram compile_steps(const Steps& steps,
                           const HoldsKeys& holds,
                           const SettingKeys& settings,
                           const StepReporter& report) {
-  return StepCompiler(holds, settings, report).compile(steps);
+  StepProgram program = StepCompiler(holds, settings, report).compile(steps);
+  mark_callees(program);
+  return program;
 }
 
 }  // namespace napkin::components

@@ -45,6 +45,14 @@ struct StepAction {
     std::string table{};
   };
 
+  /// Sets of calls, with one bit for each operation that the program calls; see WriteDebt.
+  struct Callees {
+    std::uint64_t own = 0;
+    std::uint64_t inner = 0;     ///< its own, and those of its inner steps while nothing fails
+    std::uint64_t later = 0;     ///< those that may follow it while nothing fails
+    std::uint64_t replaced = 0;  ///< those of the steps whose failure leads to it
+  };
+
   const Step* step = nullptr;  ///< outlives the action
   Kind kind = Kind::kBlock;
   std::uint32_t number = 0;  ///< index among the calls, messages or blocks of the program
@@ -73,6 +81,7 @@ struct StepAction {
   std::vector<std::pair<Status, StepActions>> on;
   StepActions otherwise;
   bool all_plain_calls = false;  ///< for parallel: no child needs a process
+  Callees callees;
 };
 
 /// The compiled steps of an operation.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "models/algorithms/overload/scalability_law.h"
+#include "models/common/steps/owed_writes.h"
 #include "sim/component/critical_path.h"
 #include "sim/component/simulator_limit.h"
 
@@ -15,16 +16,35 @@ namespace {
 
 using Kind = StepAction::Kind;
 
+/// A step after the reply; `before` may be null. Returns its deadline: the caller no longer waits,
+/// so that of the request does not apply.
+Time begin_late_step(const StepAction& action,
+                     const StepAction* before,
+                     const StepFrame& frame,
+                     Time deadline) {
+  if (frame.owes) {
+    if (before != nullptr) {
+      frame.debt->pass(*before);
+    }
+    frame.debt->send(action);
+  }
+  return deadline == frame.request.deadline ? kTimeMax : deadline;
+}
+
 }  // namespace
 
 Task<Reply> StepRunner::run(const Request& request, Packet& packet) {
-  StepFrame frame{.request = request, .packet = packet};
+  WriteDebt debt(owed_);
+  StepFrame frame{.request = request, .packet = packet, .debt = &debt};
   frame.variables.resize(program_.variables);
   std::ranges::transform(program_.settings, frame.variables.begin(), [](const double& setting) {
     return StepValue{.setting = &setting};
   });
   frame.replies.resize(program_.replies);
   Status status = co_await run_actions(program_.actions, frame, request.deadline);
+  if (frame.owes && is_answer(status)) [[unlikely]] {
+    debt.end(frame.answer.has_value());
+  }
   if (frame.answer) {
     co_return *frame.answer;
   }
@@ -58,8 +78,9 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
     if (&action != &actions.back()) {
       prefetch_route((&action)[1], frame);
     }
-    if (frame.has_responded && deadline == frame.request.deadline) {
-      deadline = kTimeMax;  // the caller no longer waits, so its deadline does not apply
+    if (frame.has_responded) [[unlikely]] {
+      deadline = begin_late_step(
+          action, &action == actions.data() ? nullptr : &action - 1, frame, deadline);
     }
     Status status = Status::kOk;
     switch (action.kind) {
@@ -174,7 +195,9 @@ Status StepRunner::run_at_once(std::span<const StepAction> actions,
         break;
       case Kind::kRespond: {
         frame.packet.reply_early(answer(action, frame, *action.step->respond));
-        frame.has_responded = true;
+        if (!std::exchange(frame.has_responded, true)) {
+          frame.owes = *action.step->respond == Status::kOk && frame.debt->begin(action);
+        }
         break;
       }
       case Kind::kFail:
@@ -276,11 +299,19 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
     if (CountedCall one = caller.count(sent); one.is_open()) [[unlikely]] {
       counted.emplace_back(calls.size(), std::move(one));
     }
+    if (frame.owes) [[unlikely]] {
+      frame.debt->send(child);
+    }
     calls.send(caller.client(), sent);
   }
   co_await calls.until_all_ended(latest);
   for (auto& [index, one] : counted) {
     one.end(calls.reply(index), calls.server(index));
+  }
+  for (std::size_t index = 0; frame.owes && index < calls.size(); ++index) {
+    if (calls.ended(index) && is_answer(calls.reply(index).status)) {
+      frame.debt->confirm(actions[index]);
+    }
   }
   for (std::size_t index = 0; index < calls.size(); ++index) {
     const Status status = calls.ended(index) ? calls.reply(index).status : Status::kTimeout;
@@ -319,6 +350,9 @@ void StepRunner::assign(const StepAction& action, StepFrame& frame) {
 }
 
 void StepRunner::keep_reply(const StepAction& action, StepFrame& frame, const Reply& reply) const {
+  if (frame.owes && is_answer(reply.status)) [[unlikely]] {
+    frame.debt->confirm(action);
+  }
   if (frame.replies.empty()) {
     return;
   }

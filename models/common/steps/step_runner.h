@@ -17,6 +17,7 @@
 namespace napkin::components {
 
 class HeldResource;
+class OwedWrites;
 
 /// Runs the steps of an operation on one host: one process per request.
 class StepRunner {
@@ -176,6 +177,7 @@ class StepRunner {
   std::set<std::pair<const StepAction*, const HolderTimes*>> timed_blocks_;  // never iterated
   std::vector<std::vector<Int128*>> holder_sums_;  // by caller; empty if no block holds anything
   Duration longest_open_wait_{0};
+  OwedWrites* owed_;  // null if the steps cannot owe a write
 };
 
 }  // namespace napkin::components

@@ -12,6 +12,8 @@
 
 namespace napkin::components {
 
+class WriteDebt;
+
 /// The value of a variable. An id needs all bits of a whole number, an amount may have a fraction.
 struct StepValue {
   double number = 0;        ///< in base units
@@ -31,8 +33,10 @@ struct StepFrame {
   std::vector<StepValue> variables{};
   std::vector<Reply> replies{};   ///< the latest one first, then the named ones; empty if unused
   std::optional<Reply> answer{};  ///< reply of a `return`: the request has ended
+  WriteDebt* debt = nullptr;      ///< of the request
   std::uint32_t rounds = 0;       ///< rounds of all loops
   bool has_responded = false;     ///< the caller has its reply, and does not wait any more
+  bool owes = false;              ///< the reply was a success, and `debt` follows the calls
   bool inherits_failure = false;  ///< the last call has failed, not this server
 };
 
