@@ -131,7 +131,7 @@ gaps:
       Deliveries follow the leader of the stream, whereas a real consumer has a leader of its own. The death of any
       server can therefore stop a real one for an election.
     when: [refused, peer_refused]
-    worsens: [outage, lag, length]
+    worsens: [deliveries, lag, length]
     by: 7s
     one_server: true
     effect: a real NATS consumer has its own leader, so any server's death can pause deliveries

@@ -39,6 +39,13 @@ bool worsens(const Risk& risk, std::string_view what) {
   return std::ranges::find(risk.worsens, what) != risk.worsens.end();
 }
 
+/// An outage of the consumers of a queue, which its publishers do not notice.
+constexpr std::string_view kPausedDeliveries = "deliveries";
+
+bool worsens_an_outage(const Risk& risk) {
+  return worsens(risk, Risk::kOutage) || worsens(risk, kPausedDeliveries);
+}
+
 bool has_size(const Risk& risk) {
   return risk.seconds > 0 || risk.times > 1 || risk.amount > 0;
 }
@@ -51,7 +58,7 @@ bool is_of_wrong_data(const std::string& function) {
 
 /// The seconds that the risk adds to an outage, weighted by the share of the requests that it hits.
 double further_outage(const Risk& risk, double outage) {
-  return worsens(risk, Risk::kOutage) ? risk.share * risk.seconds + (risk.times - 1) * outage : 0;
+  return worsens_an_outage(risk) ? risk.share * risk.seconds + (risk.times - 1) * outage : 0;
 }
 
 class RiskScales {
@@ -104,7 +111,7 @@ class RiskScales {
         (worsens(risk, Risk::kCapacity) && !is_of_wrong_data(measure.function))) {
       return true;
     }
-    return worsens(risk, measure.function) ? misses_by_size(risk, objective)
+    return worsens(risk, measure.function) ? misses_by_size(with_backlog(risk, measure), objective)
                                            : misses_in_trouble(risk, objective);
   }
 
@@ -128,6 +135,27 @@ class RiskScales {
     return (more <= 0 && risk.times <= 1) || passes_limit(objective, scaled - more);
   }
 
+  [[nodiscard]] bool has_outage_for(const Risk& risk, const std::string& target) const {
+    const auto* const queue = find_in(result_.components, risk.component, &ComponentResult::name);
+    const bool is_of_users =
+        find_in(result_.operations, target, &OperationResult::name) != nullptr &&
+        queue != nullptr && !queue->sent.contains(target);
+    return worsens(risk, Risk::kOutage) || (worsens(risk, kPausedDeliveries) && !is_of_users);
+  }
+
+  /// In a pause, a queue gets longer by at most the requests that it receives meanwhile.
+  [[nodiscard]] Risk with_backlog(Risk risk, const MeasureName& measure) const {
+    const auto* const queue = find_in(result_.components, risk.component, &ComponentResult::name);
+    if (queue != nullptr && measure.function == "length") {
+      for (const InstanceResult& instance : queue->instances) {
+        for (const InstanceOperation& operation : instance.operations) {
+          risk.amount += risk.seconds * result_.per_second(operation.tally.arrived);
+        }
+      }
+    }
+    return risk;
+  }
+
   /// The risk makes an outage or the latency worse.
   [[nodiscard]] bool misses_in_trouble(const Risk& risk, const ExpectationResult& objective) const {
     const MeasureName& measure = objective.measure;
@@ -142,7 +170,8 @@ class RiskScales {
       return true;
     }
     const double exposed = window.overlap({trouble_.since, trouble_.until + seconds});
-    if (!worsens(risk, Risk::kOutage) || exposed <= 0 || (risk.only_lengthens && !has_outage_)) {
+    if (!has_outage_for(risk, measure.target) || exposed <= 0 ||
+        (risk.only_lengthens && !has_outage_)) {
       return false;
     }
     const double share = std::min(exposed, seconds) / window.length() * risk.share;
@@ -351,7 +380,7 @@ void weigh_against_outage(Duration outage,
   constexpr double kLastingOutage = 600;
   const double seconds = to_seconds(outage);
   for (Notice& notice : notices.all) {
-    if (!notice.risk || !worsens(*notice.risk, Risk::kOutage) || !has_size(*notice.risk) ||
+    if (!notice.risk || !worsens_an_outage(*notice.risk) || !has_size(*notice.risk) ||
         worsens(*notice.risk, Risk::kCapacity) || covering.contains(notice.endangers)) {
       continue;
     }

@@ -17,6 +17,7 @@
 #include "sim/measure/verdicts.h"
 #include "sim/model/traffic.h"
 #include "sim/run/intentions.h"
+#include "sim/run/later/open_failovers.h"
 #include "sim/run/total_workers.h"
 #include "sim/run/untested_faults.h"
 #include "sim/spec/timeline_entry.h"
@@ -95,8 +96,19 @@ void note_collapses(const ScenarioPlan& plan,
                     RunResult& result) {
   const auto collapsed = std::ranges::count_if(
       replications, [](const RunResult& one) { return !one.overloads.empty(); });
+  const bool ends_too_early = std::ranges::all_of(replications, [](const RunResult& one) {
+    return one.overloads.empty() || advice_on_failover(one) != nullptr;
+  });
   for (const Overload& overload : result.overloads) {
     if (collapsed < std::ssize(replications) && !is_described(plan, result, overload)) {
+      if (const Notice* const advice = advice_on_failover(result);
+          ends_too_early && advice != nullptr) {
+        const Notice own = *advice;
+        std::erase_if(result.notices.all,
+                      [&own](const Notice& one) { return one.subject == own.subject; });
+        result.notices.add(NoticeCode::kCollapsed, overload.component, own.text);
+        return;
+      }
       result.notices.add(
           NoticeCode::kCollapsed,
           overload.component,

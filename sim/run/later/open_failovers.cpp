@@ -134,7 +134,7 @@ void finish_failovers(const ScenarioPlan& plan,
     run.notices.add(
         NoticeCode::kAdvice,
         std::string(kOpenFailover),
-        worded("The backlog of {component} grows at the end of a run, but the failover after "
+        worded("the backlog of {component} grows at the end of a run, but the failover after "
                "\"{event}\" may not have ended. To include it: --duration {until}",
                {{"component", backlog->component},
                 {"event", fault->text},

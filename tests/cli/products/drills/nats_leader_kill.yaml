@@ -10,7 +10,6 @@ components:
 run: {seed: 1, duration: 35s}
 timeline:
   - {at: 10s, kill: log.leader, for: 15s}
-accept_gaps: [consumer_leader]
 expect:
   - failed(publish, 5s..35s) >= 83
   - failed(publish, 5s..35s) <= 152
