@@ -16,15 +16,15 @@ namespace {
 
 using Kind = StepAction::Kind;
 
-/// A step after the reply; `before` may be null. Returns its deadline: the caller no longer waits,
+/// One of `all` steps, after the reply. Returns its deadline: the caller no longer waits,
 /// so that of the request does not apply.
 Time begin_late_step(const StepAction& action,
-                     const StepAction* before,
+                     std::span<const StepAction> all,
                      const StepFrame& frame,
                      Time deadline) {
   if (frame.owes) {
-    if (before != nullptr) {
-      frame.debt->pass(*before);
+    if (&action != all.data()) {
+      frame.debt->pass((&action)[-1]);
     }
     frame.debt->send(action);
   }
@@ -79,8 +79,7 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
       prefetch_route((&action)[1], frame);
     }
     if (frame.has_responded) [[unlikely]] {
-      deadline = begin_late_step(
-          action, &action == actions.data() ? nullptr : &action - 1, frame, deadline);
+      deadline = begin_late_step(action, actions, frame, deadline);
     }
     Status status = Status::kOk;
     switch (action.kind) {

@@ -61,11 +61,13 @@ class SeparateUsers(Answers):
         self.assertAlmostEqual(self.arrived("phones.breaker={failures: 5}", "phones.users=null"), 5, delta=0.5)
 
     def test_explain_does_not_make_separate_users_of_one_caller(self):
-        (self.folder / "x.yaml").write_text("napkin: 1\nname: Test\n" + FAILING.replace("users: 10,", "breaker: {},"))
-        explained = subprocess.run([NAPKIN, "explain", "x.yaml"], cwd=self.folder, capture_output=True, text=True,
-                                   check=True).stdout
-        self.assertIn("breaker:", explained)
-        self.assertNotIn("users:", explained)
+        by_callee = FAILING.replace("users: 10,", "").replace("service,", "service, client: {retry: {budget: 10%}},")
+        for guard, scenario in (("breaker:", FAILING.replace("users: 10,", "breaker: {},")), ("budget:", by_callee)):
+            (self.folder / "x.yaml").write_text("napkin: 1\nname: Test\n" + scenario)
+            explained = subprocess.run([NAPKIN, "explain", "x.yaml"], cwd=self.folder, capture_output=True, text=True,
+                                       check=True).stdout
+            self.assertIn(guard, explained)
+            self.assertNotIn("users:", explained)
 
 
 if __name__ == "__main__":

@@ -143,6 +143,18 @@ def absent_fault_is_weighed(napkin):
                          ) == ["inconclusive", "met", "inconclusive"]
 
 
+def partly_seen_fault_is_weighed(napkin):
+    """One server is down for 86%, 33% or 14% of the time, and both of two for 11%. Runs of 5s see 4% at most."""
+    for replicas, mtbf, mttr, verdict in (
+            (1, "1min", "6min", "inconclusive"), (1, "1min", "30s", "inconclusive"),
+            (1, "1min", "10s", "inconclusive"), (2, "1min", "30s", "inconclusive"), (1, "1min", "1s", "met")):
+        parts = {"users": users(20, "web.view"), "web": service(replicas, view=[{"work": "1ms"}])}
+        file = system(parts, [{"kill": "web", "mtbf": mtbf, "mttr": mttr}], 5, ["availability(view) > 90%"])
+        result = checked(napkin, file, "--replications 60")
+        assert "came in no run" not in str(result["notices"]), result
+        assert result["objectives"][0]["verdict"] == verdict, (mttr, result)
+
+
 def month_has_the_random_faults_of_the_timeline(napkin):
     """The server fails for 1h of 25h. The rate in planning.faults, 1h of 100h, wins over a kill."""
     for event, rates, share in (({"kill": "web"}, {}, 1 / 25), ({"fail": "web[0]"}, {}, 1 / 25),
@@ -157,7 +169,7 @@ def month_has_the_random_faults_of_the_timeline(napkin):
 CASES = (each_fault_has_a_case, idle_fault_is_no_survived_fault, fault_is_judged_in_its_own_time,
          fault_is_judged_by_its_own_effect, fault_of_no_size_is_idle, plain_mtbf_is_a_mean, dead_place_is_silent,
          idle_fault_withholds_what_it_could_turn, fault_of_a_spare_is_survived, absent_fault_is_weighed,
-         month_has_the_random_faults_of_the_timeline)
+         partly_seen_fault_is_weighed, month_has_the_random_faults_of_the_timeline)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))

@@ -96,5 +96,64 @@ class UnsafeWrites(Case):
             self.check(status, scenario, "users.arrivals.constant=300/s", "db.write=1ms", f'expect=["{limit}"]')
 
 
+LATE = """
+components:
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: api.track}
+  api: {kind: service, replicas: 2, on: {track: [%s]}}
+  db: {kind: sql}
+  jobs: {kind: queue}
+  cache: {kind: cache, warm: empty}
+  saver: {kind: service, on: {save: [{call: db.write}]}}
+timeline: [{at: 2.02s, %s}]
+run: {duration: 6s}
+expect: [lost(db) == 0, lost(jobs) == 0, error_rate(track) < 50%%]
+"""
+API_DIES, DB_DIES = 'kill: "api[0]", for: 1s', "kill: db, for: 1s"
+
+
+class OwedAfterTheReply(Case):
+    def verdicts(self, steps, event, *settings):
+        objectives = self.check(None, LATE % ("{respond: ok}, " + steps, event), *settings)["objectives"]
+        return " ".join(one["verdict"] for one in objectives)
+
+    def test_a_write_that_never_came_withholds_only_its_store(self):
+        for steps, event in (
+                ("{wait: 1s}, {call: db.write}", API_DIES), ("{wait: 1s}, {publish: db.write}", API_DIES),
+                ("{parallel: [{steps: [{wait: 1s}, {call: db.write}]}, {work: 1ms}]}", API_DIES),
+                ("{call: db.write}, {call: cache.put}", DB_DIES), ("{call: db.write, ignore_failure: true}", DB_DIES),
+                ("{call: saver.save}", DB_DIES), ("{publish: db.write}", DB_DIES), ("{publish: saver.save}", DB_DIES),
+                ("{parallel: [{call: db.write}, {call: jobs.publish}]}", DB_DIES),
+                ("{steps: [{call: db.read}, {call: db.write}], ignore_failure: true}", DB_DIES)):
+            self.assertEqual(self.verdicts(steps, event), "inconclusive met met", steps)
+        self.assertEqual(self.verdicts("{wait: 1s}, {call: jobs.publish}", API_DIES), "met inconclusive met")
+
+    def test_harmless_background_work_withholds_nothing(self):
+        retry = "retry: {retries: 20, backoff: constant, base: 200ms}"
+        for steps, event in (
+                ("{call: db.read}, {call: cache.put}", DB_DIES), ("{call: db.write}, {wait: 1s}", API_DIES),
+                (f"{{call: db.write, {retry}}}", DB_DIES), (f"{{steps: [{{call: db.write}}], {retry}}}", DB_DIES),
+                ("{call: db.write, otherwise: [{call: jobs.publish}]}", DB_DIES),
+                ("{branch: [{when: value < 0, steps: [{call: db.write}]}]}, {wait: 1s}", API_DIES)):
+            self.assertEqual(self.verdicts(steps, event), "met met met", steps)
+
+    def test_the_writes_are_weighed_against_the_limit_and_the_window(self):
+        """Ten writes come in the second of the outage."""
+        limits = 'expect=["lost(db) < 8", "lost(db) < 12", "lost(db, 0s..2s) == 0"]'
+        self.assertEqual(self.verdicts("{call: db.write}", DB_DIES, limits), "inconclusive met met")
+
+
+class Headlines(Case):
+    def test_a_rare_loss_is_counted_in_runs(self):
+        """The outage meets a message in about every fifth run."""
+        text = self.napkin(1, "check --replications 20", MAILS, "users.arrivals={constant: null, poisson: 5/s}",
+                           "timeline[0].for=50ms", 'expect=["lost(jobs) == 0"]')
+        self.assertRegex(text, r"lost\(jobs\) is above 0 in \d+ of 20 runs")
+
+    def test_a_rebuild_is_no_restore(self):
+        text = self.napkin(3, "run", WRITES % (*SQL, 'kill: "db.shard[0].node[1]", disk_lost: true, for: 1s'),
+                           "db={rows: 1000M, row_bytes: 1kB}", 'expect=["restore_time(db) < 10min"]')
+        self.assertIn("has not finished its new copy", text)
+
+
 if __name__ == "__main__":
     unittest.main()
