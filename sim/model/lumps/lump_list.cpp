@@ -175,11 +175,16 @@ void LumpList::add_misses(const Traffic::Cache& cache,
                           double reads,
                           Passes fills,
                           const LumpSource& source) {
-  add(system_.of(*cache.part), {reads / cache.reads, fill_of(cache)}, source);
   fills.seconds = cache.fill_seconds;
+  double queue = 0;  // The misses wait for each other, even if nothing else uses their store.
   if (cache.fill_seconds > 0) {
-    add_load(demands_.of(cache.store), fills, source);
+    const StepsDemand& each = demands_.of(cache.store);
+    for (const auto& [part, work] : each.parts) {
+      queue += std::max(fills.at_once / system_.all()[part].cores - 1, 0.0) * work.seconds;
+    }
+    add_load(each, fills, source);
   }
+  add(system_.of(*cache.part), {reads / cache.reads, fill_of(cache) + queue}, source);
 }
 
 void LumpList::add_passes(const StepsDemand& each, const Passes& passes, const LumpSource& source) {

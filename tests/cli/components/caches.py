@@ -115,9 +115,17 @@ def verdict_that_needs_few_misses_has_a_doubt(napkin):
         assert all("users.new_keys" in text for text in found), found
 
 
+def settled_start_hides_no_stampede(napkin):
+    """The key expires after the run. Without a lease, its 40 misses of 40ms then queue for 1.6s at an idle database."""
+    for cache, verdict in (({}, "inconclusive"), ({"lease": "1s"}, "met")):
+        file = read_through(1000, 1, "40ms", ["max(get) < 200ms"], 2, {"ttl": "10s", **cache})
+        result = answer(napkin, file, "check -j1")["scenarios"][0]
+        assert result["verdict"] == verdict, (cache, result["objectives"])
+
+
 CASES = (settled_cache_keeps_a_large_object, plan_knows_the_large_object, estimate_knows_the_large_object,
          settled_sizes_keep_their_distribution, memory_holds_objects_by_their_own_size, new_keys_always_miss,
-         new_keys_evict_old_ones, verdict_that_needs_few_misses_has_a_doubt)
+         new_keys_evict_old_ones, verdict_that_needs_few_misses_has_a_doubt, settled_start_hides_no_stampede)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))
