@@ -4,6 +4,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
@@ -22,16 +23,17 @@ namespace {
 constexpr std::string_view kOpenFailover = "an unfinished failover";
 
 /// A failover has several steps, and each may take as long as the longest timer.
-Duration longest_failover(const ScenarioPlan& plan, const RunResult& run) {
-  constexpr int kSteps = 5;
-  return kSteps * std::max<Duration>(timers_of(plan, run).reaction, 5s);
+constexpr int kFailoverSteps = 5;
+
+Duration step_of_failover(const ScenarioPlan& plan, const RunResult& run) {
+  return std::max<Duration>(timers_of(plan, run).reaction, 5s);
 }
 
 /// The fault of a replicated store that came before all overloads, and to which the store may still
 /// be reacting at the end; null if there is none.
 const TimelineEvent* fault_in_failover(const ScenarioPlan& plan, const RunResult& run) {
   const SystemModel model(plan);
-  const Duration longest = longest_failover(plan, run);
+  const Duration longest = kFailoverSteps * step_of_failover(plan, run);
   const auto is_open = [&](const TimelineEvent& event) {
     const auto is_hit_store = [&event](const ComponentModel& one) {
       return one.copies.value > 1 && !one.profile().are_instances_interchangeable &&
@@ -51,12 +53,14 @@ const TimelineEvent* fault_in_failover(const ScenarioPlan& plan, const RunResult
   return found == run.timeline.end() ? nullptr : &*found;
 }
 
-/// The same replication from `failed_over` to `until`. Its objectives cover the whole run.
+/// Lets the same replication go on until two stretches in a row have no overload, or until one
+/// still has it at `failed_over`, and returns the last stretch. Its objectives cover the whole run.
+/// It is incomplete if the effort has not been enough.
 RunResult run_past_failover(const ScenarioPlan& plan,
                             const Replications::Options& options,
                             const RunResult& written,
                             Time failed_over,
-                            Time until) {
+                            std::uint64_t effort) {
   ScenarioPlan later = plan_after_end(plan, written);
   std::erase_if(later.expectations, [&written](const Expectation& one) {
     return later_use_of(one, written.steady) == LaterUse::kNone;
@@ -66,12 +70,19 @@ RunResult run_past_failover(const ScenarioPlan& plan,
   }
   RunResult last;
   last.complete = false;
+  const Duration stretch = std::max(step_of_failover(plan, written), written.measured());
+  int calm_stretches = 0;
   const auto next_pause = [&](Time now, const Pacing::Look& look) -> std::optional<Time> {
-    if (now < until) {
-      return now < failed_over ? failed_over : until;
+    RunResult seen = look();
+    calm_stretches = seen.overloads.empty() && now > written.duration ? calm_stretches + 1 : 0;
+    if (calm_stretches == 2 || (calm_stretches == 0 && now >= failed_over)) {
+      last = std::move(seen);
+      return std::nullopt;
     }
-    last = look();
-    return std::nullopt;
+    last.events = seen.events;
+    const double next =
+        static_cast<double>(seen.events) * to_seconds(now + stretch) / to_seconds(now);
+    return next <= static_cast<double>(effort) ? std::optional(now + stretch) : std::nullopt;
   };
   const Pacing pacing{
       .first_pause = written.duration,
@@ -114,14 +125,11 @@ void finish_failovers(const ScenarioPlan& plan,
     if (fault == nullptr) {
       continue;
     }
-    const Duration longest = longest_failover(plan, run);
-    const Time failed_over = fault->since + longest;
-    const Time until = std::chrono::ceil<std::chrono::seconds>(failed_over + longest / 2);
-    const double events =
-        static_cast<double>(run.events) * to_seconds(until) / to_seconds(run.duration);
-    if (events <= static_cast<double>(effort) && run.skipping.skipped == 0s) {
-      effort -= static_cast<std::uint64_t>(events);
-      const RunResult later = run_past_failover(plan, options, run, failed_over, until);
+    const Time until = std::chrono::ceil<std::chrono::seconds>(
+        fault->since + kFailoverSteps * step_of_failover(plan, run));
+    if (run.events < effort / 2 && run.skipping.skipped == 0s) {
+      const RunResult later = run_past_failover(plan, options, run, until, effort);
+      effort -= std::min(effort, later.events);
       if (later.complete && !later.overloads.empty()) {
         return;  // the system does lack capacity
       }
