@@ -146,7 +146,13 @@ std::optional<Risk> risk_of_random(const TimelineEntry& entry,
       result.expectations.empty()) {
     return std::nullopt;
   }
-  if (seen.longest < to_seconds(fault.length) / 2 || seen.down <= 0) {
+  // Harm may come late in a fault. But equal replicas soon show that they can replace each other.
+  constexpr double kSecondsToReplace = 10;
+  const bool is_cut = seen.longest < to_seconds(fault.length) / 2;
+  const bool has_spares = fault.instances.size() == 1 && fault.count() > 1 &&
+                          fault.instances[0].part->plan.profile.are_instances_interchangeable;
+  if ((is_cut && !(has_spares && seen.longest >= kSecondsToReplace && seen.is_complete)) ||
+      seen.down <= 0) {
     Risk risk = risk_of_absent(fault, result);
     risk.effect = "the runs saw only a small part of " + event;
     return risk;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -60,7 +61,9 @@ std::uint64_t number_callees(StepActions& actions, std::vector<std::string>& nam
 }
 
 /// `later` follows the actions, and `replaced` has failed before them.
-void mark_later_callees(StepActions& actions, std::uint64_t later, std::uint64_t replaced) {
+void mark_later_callees(std::span<StepAction> actions,
+                        std::uint64_t later,
+                        std::uint64_t replaced) {
   using enum StepAction::Kind;
   for (std::size_t index = actions.size(); index-- > 0;) {
     StepAction& action = actions[index];
@@ -68,12 +71,22 @@ void mark_later_callees(StepActions& actions, std::uint64_t later, std::uint64_t
     action.callees.later = later;
     action.callees.replaced = replaced;
     const std::uint64_t inner = action.callees.inner;
-    const bool has_no_order =
-        action.kind == kParallel || action.kind == kRepeat || action.kind == kForEach;
+    const bool is_loop = action.kind == kRepeat || action.kind == kForEach;
     visit_inner_actions(action, [&](StepActions& part, bool follows_failure) {
+      if (action.kind == kParallel && &part == &action.children) {
+        return;
+      }
       mark_later_callees(
-          part, later | (has_no_order ? inner : 0), replaced | (follows_failure ? inner : 0));
+          part, later | (is_loop ? inner : 0), replaced | (follows_failure ? inner : 0));
     });
+    for (StepAction& part :
+         action.kind == kParallel ? std::span(action.children) : std::span<StepAction>()) {
+      std::uint64_t others = 0;
+      for (const StepAction& other : action.children) {
+        others |= &other == &part ? 0 : other.callees.inner;
+      }
+      mark_later_callees(std::span(&part, 1), later | others, replaced);
+    }
     later |= inner;
   }
 }
