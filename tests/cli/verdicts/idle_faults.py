@@ -150,9 +150,16 @@ def partly_seen_fault_is_weighed(napkin):
             (1, "1min", "10s", "inconclusive"), (2, "1min", "30s", "inconclusive"), (1, "1min", "1s", "met")):
         parts = {"users": users(20, "web.view"), "web": service(replicas, view=[{"work": "1ms"}])}
         file = system(parts, [{"kill": "web", "mtbf": mtbf, "mttr": mttr}], 5, ["availability(view) > 90%"])
-        result = checked(napkin, file, "--replications 60")
+        result = checked(napkin, file, "--set run.replications=60")
         assert "came in no run" not in str(result["notices"]), result
         assert result["objectives"][0]["verdict"] == verdict, (mttr, result)
+
+
+def spare_replica_needs_no_whole_repair(napkin):
+    """Each of nine is down for 3% of the time, and five at once hardly ever."""
+    parts = {"users": users(10, "web.view"), "web": service(9, view=[{"work": "1ms"}])}
+    file = system(parts, [{"kill": "web", "mtbf": "30min", "mttr": "1min"}], 25, ["availability(view) > 95%"])
+    assert checked(napkin, file, "--set run.replications=60")["objectives"][0]["verdict"] == "met"
 
 
 def month_has_the_random_faults_of_the_timeline(napkin):
@@ -169,7 +176,8 @@ def month_has_the_random_faults_of_the_timeline(napkin):
 CASES = (each_fault_has_a_case, idle_fault_is_no_survived_fault, fault_is_judged_in_its_own_time,
          fault_is_judged_by_its_own_effect, fault_of_no_size_is_idle, plain_mtbf_is_a_mean, dead_place_is_silent,
          idle_fault_withholds_what_it_could_turn, fault_of_a_spare_is_survived, absent_fault_is_weighed,
-         partly_seen_fault_is_weighed, month_has_the_random_faults_of_the_timeline)
+         partly_seen_fault_is_weighed, spare_replica_needs_no_whole_repair,
+         month_has_the_random_faults_of_the_timeline)
 
 if __name__ == "__main__":
     sys.exit(check_cases(CASES, *sys.argv[1:]))

@@ -128,7 +128,7 @@ class OwedAfterTheReply(Case):
         self.assertEqual(self.verdicts("{wait: 1s}, {call: jobs.publish}", API_DIES), "met inconclusive met")
 
     def test_harmless_background_work_withholds_nothing(self):
-        retry = "retry: {retries: 20, backoff: constant, base: 200ms}"
+        retry = "retry: {retries: 20, backoff: fixed, base: 200ms}"
         for steps, event in (
                 ("{call: db.read}, {call: cache.put}", DB_DIES), ("{call: db.write}, {wait: 1s}", API_DIES),
                 (f"{{call: db.write, {retry}}}", DB_DIES), (f"{{steps: [{{call: db.write}}], {retry}}}", DB_DIES),
@@ -145,7 +145,7 @@ class OwedAfterTheReply(Case):
 class Headlines(Case):
     def test_a_rare_loss_is_counted_in_runs(self):
         """The outage meets a message in about every fifth run."""
-        text = self.napkin(1, "check --replications 20", MAILS, "users.arrivals={constant: null, poisson: 5/s}",
+        text = self.napkin(1, "check", MAILS.replace("constant", "poisson"), "run.replications=20",
                            "timeline[0].for=50ms", 'expect=["lost(jobs) == 0"]')
         self.assertRegex(text, r"lost\(jobs\) is above 0 in \d+ of 20 runs")
 
