@@ -218,7 +218,8 @@ run: {duration: 15min}
         self.assert_exact(self.result(None, WEB, SHORT, "expect=[failed(view) == 0, max(view) < 1s]"))
 
     def test_a_drifting_clock_and_a_cold_buffer_pool_keep_the_run_exact(self):
-        drift = self.result(0, WEB, SHORT, "timeline=[{at: 1s, drift_clock: web, drift_ppm: 100}]")
+        drift = self.result(0, WEB, SHORT, "timeline=[{at: 1s, drift_clock: web, drift_ppm: 100}]",
+                            "accept_gaps=[idle_fault]")  # no step of web reads its clock
         pool = self.result(None, DISK, "run.duration=2min", "rows.engine.b_tree.pool=512MiB")
         for result, reason in ((drift, "drift clock"), (pool, "buffer pool")):
             self.assert_exact(result)
