@@ -44,7 +44,10 @@ TEST(Assessment, NoStandardPassesWhatCheckRefuses) {
     const auto kind = static_cast<FindingKind>(number);
     for (const Standard standard : kAllStandards) {
       const bool only_looks = kind == FindingKind::kUnjudgedOverload && standard == Standard::kRun;
-      if (verdict_of(kind, Standard::kCheck) != Verdict::kMet && !only_looks) {
+      // The objectives of a question say which of its checkers count in each round.
+      const bool question_decides =
+          kind == FindingKind::kWrongAnswers && standard == Standard::kRound;
+      if (verdict_of(kind, Standard::kCheck) != Verdict::kMet && !only_looks && !question_decides) {
         EXPECT_NE(verdict_of(kind, standard), Verdict::kMet) << number;
       }
     }

@@ -151,7 +151,7 @@ timeline: [{at: 2.05s, set: users.rate_factor, to: 0}]
 )");
   EXPECT_EQ(outcome.completed("publish"), 20);
   EXPECT_EQ(outcome.value("dead(mail)"), 5);
-  EXPECT_EQ(outcome.value("lost(mail)"), 15);
+  EXPECT_EQ(outcome.value("lost(mail)"), 5 + 15);  // given up, and too old
   EXPECT_EQ(outcome.value("mail[0]", "length"), 0);
 }
 
