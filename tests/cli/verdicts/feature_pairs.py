@@ -137,7 +137,9 @@ class Moves(Pairs):
         for command, status, time in verdicts[1:] if IS_SAMPLE else verdicts:
             self.assertRegex(self.napkin(status, command, MERGE, *slow), time + r" mean\(write\) is (4[4-9]|5[0-3])")
         self.assertIn("undecided", self.napkin(3, "check --effort 0", MERGE, *slow, "expect=[mean(write) < 60ms]"))
-        self.napkin(0, "check --effort 2M" if IS_SAMPLE else "check", MERGE, *slow, "expect=[mean(write) < 60ms]")
+        # 2M events test the later servers, but do not reach the cut-over itself.
+        check = "check --effort 2M --set=accept_gaps=[unfinished]" if IS_SAMPLE else "check"
+        self.napkin(0, check, MERGE, *slow, "expect=[mean(write) < 60ms]")
         self.check(0, MERGE, *slow, 'expect=["mean(write, before 100s) < 32ms"]')
 
     def test_the_cheapest_fleet_has_the_cores_for_the_later_servers(self):
