@@ -130,6 +130,7 @@ gaps:
   - what: A late acknowledgement always counts, whereas SQS may ignore a delete with an old receipt handle.
     when: [duplicated]
     worsens: [duplicated]
+    by: 2x
     effect: the real SQS can ignore a late delete and deliver the message once more
     name: late_delete
   - what: The messages in flight have no limit. SQS allows about 120,000, which is 4,000 per second for 30 s.

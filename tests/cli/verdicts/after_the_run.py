@@ -409,9 +409,11 @@ expect: [p99(page) < 200ms]
         self.assertEqual(self.notices(0, WEB, *parts)["later_phase"], "doubt")
         self.assertEqual([one["code"] for one in self.checked(0, WEB, *parts)["notices"]], ["filling_cache"])
 
-    def test_a_budget_for_the_written_run_still_gives_a_verdict(self):
+    def test_a_budget_for_the_written_run_leaves_the_later_phase_as_a_gap(self):
         events = self.checked(0, system("cron"), effort="0")["events"]
-        checked = self.checked(0, system("cron"), f"run.budget.events={2 * events}")
+        checked = self.checked(3, system("cron"), f"run.budget.events={2 * events}")
+        self.assertEqual((checked["error"], checked["events"]), ("", events))
+        self.assertIn("accept_gaps: [later_phase]", checked["objectives"][0]["reason"])
         self.assertEqual(self.facts(checked, "later_phase")["phase"], "rare_request")
 
     def test_run_names_the_phase_that_it_did_not_reach(self):

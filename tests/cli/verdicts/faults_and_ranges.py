@@ -54,7 +54,7 @@ expect: [error_rate(get) < 1%]
 RANGE = """
 components:
   users: {kind: clients, arrivals: {poisson: 300/s}, calls: rows.read}
-  rows: {kind: sql, cores: 2, read: 1ms to 9ms}
+  rows: {kind: sql, cores: 2, read: {constant: 1ms to 9ms}}
 run: {duration: 30s}
 expect: [p99(read) < 60ms]
 """
@@ -139,15 +139,16 @@ components:
 
 class Ranges(Case):
     def test_an_end_that_turns_the_verdict_is_named(self):
-        self.ends(call("check", RANGE), 0, r"With rows.read=9ms instead of 5ms, p99\(read\) < 60ms is missed")
-        self.ends(call("check", RANGE), 0, r"^MET The objective holds\. However, that may depend on rows\.read\.")
+        answer = call("check", RANGE)
+        self.ends(answer, 0, r"With rows.read.constant=9ms instead of 5ms, p99\(read\) < 60ms is missed")
+        self.ends(answer, 0, r"^MET The objective holds\. However, that may depend on rows\.read\.constant\.")
         scenario = checked(RANGE)
         self.assertEqual([(end["value"], end["verdict"], end["turned"]) for end in scenario["range_ends"]],
                          [("1ms", "met", []), ("9ms", "missed", ["p99(read) < 60ms"])])
         self.assertEqual((scenario["verdict"], len(scenario["warnings"])), ("met", 1))
 
     def test_a_harmless_range_has_no_warning(self):
-        answer = call("check", RANGE, "--set=rows.read=1ms to 3ms")
+        answer = call("check", RANGE, "--set=rows.read.constant=1ms to 3ms")
         self.ends(answer, 0, "same at both ends")
         self.assertNotRegex(answer[2], "warning|Caveat")
 
@@ -298,6 +299,8 @@ expect: [duplicated(jobs) < 1000]
         episode, = (one for one in result["episodes"] if one["kind"] == "repeated")
         self.assertEqual((episode["failed"], episode["began_with"]), (round(result["expectations"][0]["value"]), 0))
         self.ends(call("run", scenario), 0, r"printer\[0\] died.* render messages were delivered again")
+        # SQS may deliver each of the 20 once more.
+        self.ends(call("run", scenario, "--set=expect=[duplicated(jobs) < 30]"), 3, r"accept_gaps: \[late_delete\]")
 
 
 class FirstScreen(Case):

@@ -64,7 +64,8 @@ class Senders(Case):
                 continue
             name, call = calls[0]
             parts = {key: one | ({"arrivals": {"constant": "1/s"}} if "arrivals" in one else {})
-                     for key, one in example["components"].items()}
+                     for key, one in written.items()
+                     if one.get("kind") != "checker"}  # its wrong answers would be a fifth miss
             if name in held:
                 parts = {name: held[name]}
             parts["probe"] = {"kind": "clients", "arrivals": {"constant": "50/s"}, "key": "1", "calls": call}
