@@ -23,8 +23,8 @@ constexpr std::int64_t kOpenEndedTimes = 32;
 constexpr std::int64_t kAlgorithmTimes = 12;
 /// A later run is cheap until it has used this fraction of the effort.
 constexpr std::uint64_t kCheapPartOfEffort = 16;
-/// A stretch that leaves an objective open is doubled so often, and a worse one also while that is
-/// cheap.
+/// A stretch that leaves an objective open is doubled so often, and a worse one as far as the
+/// effort allows, because the objective would be inconclusive.
 constexpr int kDoublingsMax = 4;
 
 /// Rounds a time up to one that reads well in a command.
@@ -193,7 +193,7 @@ class PhaseFollower {
                   [now](const SlowProcess& one) { return one.next_phase > now; });
     course_.unreached = joined(std::move(course_.unreached), pending);
     if (!phase && !has_passed) {
-      const bool is_worth_more = is_cheap(pace) && !judge_.undecided().empty();
+      const bool is_worth_more = !judge_.undecided().empty() && now < kNever / 4;
       if (!is_open || (doublings_ >= kDoublingsMax && !is_worth_more)) {
         return std::nullopt;
       }
