@@ -63,7 +63,8 @@ class StoreEffects(unittest.TestCase):
         for wait, settings, is_named in ("80ms", {}, True), ("20ms", {}, False), ("80ms", {"num.partitions": 4}, False):
             scenario = json.loads(scenario_with("kafka", {"it": settings, "web": {"on": {"page": [{"wait": wait}]}}}))
             answer = output_of(json.dumps(scenario | {"expect": ["lag(it) < 10s"]}), "check")
-            self.assertEqual("assumes 4 partitions for it" in " ".join(answer.split()), is_named, answer)
+            self.assertEqual("assumes 4 partitions" in " ".join(answer.split()), is_named, answer)
+            self.assertEqual(answer.split()[0], "INCONCLUSIVE" if is_named else "MET", answer)
 
 
 unittest.main()
