@@ -288,6 +288,17 @@ run:""")
         self.assertGreater(checked["later_until_ns"], 3600e9)
         self.assertEqual(checked["warnings"], [])
 
+    def test_a_worse_state_gets_the_effort_that_decides_it(self):  # 48 s in every 3,757 s are 1.3%
+        rare_job = """
+components:
+  users: {kind: clients, arrivals: {poisson: 1.7/s}, calls: web.view, timeout: 2s}
+  cron: {kind: clients, arrivals: {every: 3757s}, calls: web.job, timeout: 1h}
+  web: {kind: service, cores: 1, on: {view: [{work: 1ms}], job: [{work: 48s}]}}
+run: {duration: 30s, warm_up: 4s}
+expect: [error_rate(view) < 2%]
+"""
+        self.assertGreater(self.checked(0, rare_job, effort="5M")["later_events"], 5e6 / 16)
+
     def test_a_count_includes_the_rest_of_a_fault(self):  # 50/s fail, for 1 s within the run and for 20 s in all
         fault = "timeline=[{at: 29s, kill: web, for: 20s}]"
         facts = self.facts(self.checked(3, WEB, fault, "expect=[failed(view) < 500]"))
