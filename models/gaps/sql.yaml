@@ -12,9 +12,9 @@ gaps:
   - what: >-
       Reads still find the rows of the start, although a primary has started without its data. `lost` counts these rows.
     kinds: [sql]
-    when: [led_empty]
+    when: [led_empty and unrestored > 0s]
     worsens: [outage, missing_answers, wrong_answers, wrong_share]
-    by: 1h
+    by: value
     one_server: true
     effect: a real primary that starts empty finds none of its rows until somebody restores them
     name: empty_primary

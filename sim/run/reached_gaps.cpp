@@ -165,6 +165,30 @@ bool had_half_out(const Component& component, const std::vector<TimelineEvent>& 
   });
 }
 
+/// The nanoseconds from the first return of a stopped server until the timeline restores the
+/// component. Without a restore after its last stop, somebody acts after an hour.
+double time_until_restore(const Component& component, const std::vector<TimelineEvent>& timeline) {
+  constexpr Duration kUnattended = 1h;
+  std::optional<Time> first_return;
+  Time last_stop{0};
+  for (const TimelineEvent& event : timeline) {
+    const auto is_hit = [&event](const Endpoint* one) {
+      return event.hosts.contains(one->host().name());
+    };
+    if (event.verb.harm == Harm::kStops && std::ranges::any_of(component.endpoints(), is_hit)) {
+      first_return = std::min(first_return.value_or(kTimeMax), event.until.value_or(event.since));
+      last_stop = std::max(last_stop, event.since);
+    }
+  }
+  const auto restore = std::ranges::find_if(timeline, [&](const TimelineEvent& event) {
+    return event.target == component.name() + ".restore" && event.since > last_stop &&
+           !event.outcome.is_missed();
+  });
+  const Duration time =
+      first_return && restore != timeline.end() ? restore->since - *first_return : kUnattended;
+  return static_cast<double>(time.count());
+}
+
 /// The paths that a run has taken. Components are numbered as the parts of the plan.
 class TakenPaths {
  public:
@@ -207,14 +231,18 @@ class TakenPaths {
     }
     for (const GapCondition& condition : gap.when) {
       for (const GapCondition::Term& term : condition.terms) {
-        if (const std::size_t at = risk.effect.find(kPlace);
-            at != std::string::npos && term.kind == GapCondition::Term::Kind::kAbove &&
-            holds(term, part)) {
-          risk.amount = gap.is_sized_by_run ? quantity_of(part, term.name) : 0;
+        if (term.kind != GapCondition::Term::Kind::kAbove || !holds(term, part)) {
+          continue;
+        }
+        const double value = quantity_of(part, term.name);
+        if (gap.is_sized_by_run && term.unit == QuantityKind::kDuration) {
+          risk.seconds = value / 1e9;
+        } else if (gap.is_sized_by_run) {
+          risk.amount = value;
+        }
+        if (const std::size_t at = risk.effect.find(kPlace); at != std::string::npos) {
           risk.effect.replace(
-              at,
-              kPlace.size(),
-              format_quantity(term.unit, reports::two_digits(quantity_of(part, term.name))));
+              at, kPlace.size(), format_quantity(term.unit, reports::two_digits(value)));
         }
       }
     }
@@ -254,6 +282,7 @@ class TakenPaths {
            : name == "queued"          ? measure_of(part, "queue_max") * quantity_of(part, "size")
            : name == "in_flight"       ? mean_in_flight(component, result_.duration)
            : name == "crowded_out"     ? crowded_out(result_, plan_.parts[part].name)
+           : name == "unrestored"      ? time_until_restore(component, result_.timeline)
            : name == "handled_at_once" ? handled_at_once(part)
                                        : measure_of(part, name);
   }

@@ -25,15 +25,18 @@ void require_of_gap(bool holds, std::string_view gap, std::string_view rule) {
 }
 
 void read_gap_limit(std::string_view text, GapCondition::Term& term) {
-  for (const QuantityKind kind :
-       {QuantityKind::kCount, QuantityKind::kRate, QuantityKind::kBytes, QuantityKind::kRatio}) {
+  for (const QuantityKind kind : {QuantityKind::kCount,
+                                  QuantityKind::kRate,
+                                  QuantityKind::kBytes,
+                                  QuantityKind::kRatio,
+                                  QuantityKind::kDuration}) {
     if (const Parsed<Quantity> limit = parse_quantity(text, kind)) {
       term.limit = limit->value;
       term.unit = kind;
       return;
     }
   }
-  throw std::logic_error(fmt::format("gap: {} is no count, rate, size or share", text));
+  throw std::logic_error(fmt::format("gap: {} is no count, rate, size, share or time", text));
 }
 
 GapCondition read_gap_condition(const Node& item) {
@@ -79,9 +82,9 @@ Risk read_risk(const Node& item) {
   const bool needs_size = std::ranges::any_of(risk.worsens, [](const std::string& one) {
     return one == Risk::kOutage || one == Risk::kLatency;
   });
-  require_of_gap(!needs_size || risk.times > 1 || risk.seconds > 0,
+  require_of_gap(!needs_size || risk.times > 1 || risk.seconds > 0 || by == "value",
                  what,
-                 "an outage or a latency needs by, as a time or a factor");
+                 "an outage or a latency needs by, as a time, a factor or value");
   return risk;
 }
 

@@ -29,6 +29,20 @@ class KindGaps(unittest.TestCase):
                     if "hides_limit" in gap and result["bottleneck"]:
                         self.assertIsNone(result["bottleneck"]["full_at_per_s"])
 
+    def test_an_empty_primary_harms_only_until_its_restore(self) -> None:
+        loss = {"at": "2s", "kill": "db", "disk_lost": True, "for": "1s"}  # about 100 writes fail
+        for restore, backup, verdict in (("3.1s", True, "met"), ("15s", True, "inconclusive"),
+                                         ("1s", True, "inconclusive"), ("3.1s", False, "inconclusive")):
+            with self.subTest(restore=restore, backup=backup):
+                result = result_of(json.dumps({
+                    "napkin": 1, "name": "gap", "run": {"duration": "20s"}, "expect": ["failed(write) < 500"],
+                    "components": {
+                        "users": {"kind": "clients", "users": "1M", "arrivals": {"constant": "100/s"},
+                                  "calls": "db.write"},
+                        "db": {"kind": "sql", "rows": 100} | ({"backup": {"every": "1d"}} if backup else {})},
+                    "timeline": [loss, {"at": restore, "do": "db.restore"}]}))
+                self.assertEqual(result["expectations"][0]["verdict"], verdict)
+
     def test_the_manual_has_a_limitation_for_each_warning(self) -> None:
         for page, gaps in GAPS.items():
             text = (SOURCE / f"docs/models/{page}.md").read_text(encoding="utf-8")

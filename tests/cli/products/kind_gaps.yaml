@@ -52,6 +52,7 @@ cases:
   sql:
     lost_disk and came_back and unsized and without rows and without tables:
       {of: sql, it: {replicas: 2}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", disk_lost: true, for: 1s}]}
-    led_empty: {of: sql, it: {rows: 1M}, timeline: [{at: 2s, kill: it, disk_lost: true, for: 1s}]}
+    led_empty and unrestored > 0s:
+      {of: sql, it: {rows: 1M}, timeline: [{at: 2s, kill: it, disk_lost: true, for: 1s}]}
   storage:
     rate > 3500/s and without like: {of: object_store, users: {arrivals: {constant: 4k/s}}, run: {duration: 1s}}
