@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -221,6 +222,41 @@ class RiskScales {
     return failed / (result_.per_second(operation->tally.arrived) * window.length());
   }
 
+  /// The requests that a component gets from others, or that its users send. A target that is only
+  /// a part of the component has at most as many.
+  [[nodiscard]] std::int64_t requests_of_component(const std::string& target) const {
+    std::int64_t requests = 0;
+    for (const ComponentResult& one : result_.components) {
+      const auto is_target = [&target](const std::string& name) {
+        return target == name || target.starts_with(name + ".") || target.starts_with(name + "[");
+      };
+      if (!is_target(one.name) && !is_target(one.common_name)) {
+        continue;
+      }
+      std::int64_t sent = 0;
+      for (const auto& [operation, count] : one.sent) {
+        sent += count;
+      }
+      std::int64_t received = 0;
+      for (const InstanceResult& instance : one.instances) {
+        for (const InstanceOperation& operation : instance.operations) {
+          const auto calls_it = [&](const ComponentResult& caller) {
+            return caller.calls.contains({one.name, operation.name});
+          };
+          received +=
+              std::ranges::any_of(result_.components, calls_it) ? operation.tally.arrived : 0;
+        }
+      }
+      requests += std::max(sent, received);
+    }
+    if (requests == 0) {  // the plan does not show its calls, so any request may reach it
+      for (const OperationResult& operation : result_.operations) {
+        requests += operation.tally.arrived;
+      }
+    }
+    return requests;
+  }
+
   /// A further `share` of the requests in the window would fail.
   [[nodiscard]] bool misses_in_outage(const Risk& risk,
                                       const ExpectationResult& objective,
@@ -242,7 +278,8 @@ class RiskScales {
       return passes_limit(objective, 1 - (1 - value) * risk.times - share);
     }
     if (measure.function == "failed") {
-      const double rate = operation == nullptr ? 1 : result_.per_second(operation->tally.arrived);
+      const double rate = result_.per_second(
+          operation == nullptr ? requests_of_component(measure.target) : operation->tally.arrived);
       return passes_limit(objective, value * risk.times + share * window.length() * rate);
     }
     if (is_among(measure.function, "rate throughput completed")) {

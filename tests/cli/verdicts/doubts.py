@@ -73,6 +73,12 @@ class Doubts(Case):
         self.assertEqual(self.gap("switchover takes", SWITCHOVER, "error_rate(write, after 15s) < 0.1%"),
                          ("note", None))
 
+    def test_a_longer_outage_counts_for_the_failures_of_a_component(self):  # 0.6 s x 100/s
+        targets = ["write", "users", "db", "db.write"]
+        for target, failed in zip(targets, self.values(SWITCHOVER, [f"failed({one})" for one in targets])):
+            tight, wide = (f"failed({target}) < {failed + margin:.0f}" for margin in (40, 80))
+            self.assertEqual(self.gap("switchover takes", SWITCHOVER, wide, tight), ("invalid", tight))
+
     def test_lost_writes_matter_only_if_an_objective_counts_them(self):
         self.assertEqual(self.gap("commit log", POWER, "error_rate(put) < 50%"), ("note", None))
         self.assertEqual(self.gap("commit log", POWER, "lost(db) == 0"), ("invalid", "lost(db) == 0"))
