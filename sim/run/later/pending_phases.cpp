@@ -249,9 +249,22 @@ bool has_idled(const ResourceResult& resource, const ResourceWindow& end) {
          (resource.pool && resource.pool->utilisation <= kBusyMost);
 }
 
+/// True if the queue still empties, and is far shorter than chance would make that of a full
+/// server: the root of the number of its requests. A balancer that prefers short queues does this.
+bool keeps_queue_short(const ResourceResult& resource, const ResourceWindow& end) {
+  constexpr float kUseMax = 0.999F;
+  constexpr double kTimesShorter = 3;
+  double served = 0;
+  for (const ResourceWindow& window : resource.windows) {
+    served += static_cast<double>(window.served);
+  }
+  return end.use < kUseMax &&
+         kTimesShorter * static_cast<double>(resource.queue_maximum) < std::sqrt(served);
+}
+
 /// A resource that hardly idles at the end may be overloaded by so little that the noise of this
-/// run hides it. That is unlikely while it works off a backlog, and impossible if all users wait
-/// for their replies.
+/// run hides it. That is unlikely while it works off a backlog or keeps its queue short, and
+/// impossible if all users wait for their replies.
 void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all) {
   if (!result.overloads.empty() || expects_overload(plan) ||
       std::ranges::all_of(result.operations, &OperationResult::closed_loop)) {
@@ -267,7 +280,8 @@ void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcess
           all.add({.type = PhaseType::kBacklogGrows,
                    .subject = component.name,
                    .next_phase = 2 * result.duration,
-                   .is_likely_harmless = use < kAlwaysBusy || end.arrived < end.served,
+                   .is_likely_harmless = use < kAlwaysBusy || end.arrived < end.served ||
+                                         keeps_queue_short(resource, end),
                    .is_open_ended = true});
         }
       }
