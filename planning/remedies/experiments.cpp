@@ -39,16 +39,23 @@ bool loses_data_unasked(const Remedy& remedy) {
          std::ranges::any_of(remedy.changes, is_unasked);
 }
 
-/// True if a cut-over has held up the writes, and the variant's run ends before that cut-over.
-bool postpones_cut_over(const RunResult& before, const RunResult& after) {
+/// True if the variant only escapes the harm of a move: its copy has stalled, or its run ends
+/// before a cut-over that has held up the writes.
+bool evades_move(const RunResult& before, const RunResult& after) {
   constexpr Duration kNoticedPause = 200ms;
+  constexpr Duration kStartOfCopy = 5s;
   for (const ComponentResult& store : before.components) {
     const auto* const same = find_in(after.components, store.name, &ComponentResult::name);
     for (std::size_t index = 0; same != nullptr && index < store.moves.size(); ++index) {
       const DataMove& move = store.moves[index];
       const Time end = move.switched_at.value_or(before.duration);
-      if (move.switched_at && end - move.stopped_at.value_or(end) > kNoticedPause &&
-          (index >= same->moves.size() || !same->moves[index].switched_at)) {
+      const DataMove* const other = index < same->moves.size() ? &same->moves[index] : nullptr;
+      const bool has_paused =
+          move.switched_at && end - move.stopped_at.value_or(end) > kNoticedPause;
+      // A copy that has just begun has no rate yet.
+      const bool stalls = other != nullptr && move.has_forecast() && !other->has_forecast() &&
+                          after.duration - other->since > kStartOfCopy;
+      if ((has_paused || stalls) && (other == nullptr || !other->switched_at)) {
         return true;
       }
     }
@@ -145,7 +152,7 @@ const Observation& Experiments::screen(const Remedy& remedy) {
 
 /// None if it breaks an objective that held.
 Experiments::Goals Experiments::turned_in(const Observation& seen) const {
-  if (seen.run && postpones_cut_over(*base_.run, *seen.run)) {
+  if (seen.run && evades_move(*base_.run, *seen.run)) {
     return {};
   }
   Goals turned;

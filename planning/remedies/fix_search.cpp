@@ -36,6 +36,19 @@ std::vector<std::string> causes_of(const Shortfall& lack) {
                });
 }
 
+/// The verdict is about one fix, so the gaps of other variants cannot withhold it. The tests of a
+/// fix may have further settings, such as another victim of a fault.
+void keep_gaps_of_fix(const Settings& fix, const Examiner& examiner) {
+  Notices notices;
+  for (const auto& [key, one] : examiner.examinations()) {
+    if (std::ranges::starts_with(key.first, fix)) {
+      notices.merge(one.gaps);
+    }
+  }
+  notices.merge(examiner.trials().notices().only([](const Notice& one) { return !one.withholds; }));
+  examiner.trials().replace_notices(std::move(notices));
+}
+
 class FixSearch {
  public:
   FixSearch(Examiner& examiner, Duty duty, FixReport& report)
@@ -413,6 +426,9 @@ FixReport find_fixes(Trials& trials,
   for (const Remedy& one : report.advice.remedies) {  // it may have failed in its other direction
     std::erase(report.advice.not_enough,
                one.changes.size() == 1 ? one.changes.front().candidate.path : "");
+  }
+  if (!report.advice.remedies.empty()) {
+    keep_gaps_of_fix(report.advice.remedies.front().settings(), examiner);
   }
   report.rate = requests_of_users(trials.whole_plan(duty.usual));
   report.settled = settled_sizes(trials.whole_plan(joined(

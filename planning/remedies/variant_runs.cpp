@@ -200,9 +200,6 @@ RunResult VariantRuns::simulate(const std::vector<std::string>& settings,
     variant.plan.until.reset();
   }
   RunResult run = runner_.run(variant, study, {.gives_up = gives_up, .is_search = true});
-  if (test == Test::kConfirm && verdict_of(run, Standard::kCheck) == Verdict::kMet) {
-    trials_.keep(run.notices.only(&Notice::withholds));
-  }
   effort_ += {.runs = run.replications, .events = run.events + run.later_run.events};
   return run;
 }

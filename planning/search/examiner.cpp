@@ -122,12 +122,25 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
       (one.rigour > Rigour::kScreen || one.suspicions == failed_tests_.size())) {
     return one;
   }
+  const Notices earlier = trials_.notices();
+  trials_.replace_notices({});
+  const auto gather_notices = [&] {
+    Notices own = trials_.notices();
+    one.gaps.merge(own.only(&Notice::withholds));
+    own.merge(earlier);
+    trials_.replace_notices(std::move(own));
+  };
   try {
     run_tests(one, fleet, duty, rigour);
   } catch (const ScriptError& error) {
     one.error = error;
+    gather_notices();
+    throw;
+  } catch (...) {
+    gather_notices();
     throw;
   }
+  gather_notices();
   return one;
 }
 

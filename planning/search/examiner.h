@@ -51,6 +51,7 @@ struct Examination {
   bool is_short = false;                       ///< `run` lacks a part of the written run
   std::shared_ptr<const ScenarioPlan> plan{};  ///< of `run`
   std::optional<ScriptError> error{};          ///< that has ended its tests
+  Notices gaps{};  ///< of its tests; they withhold "met" if this fleet is the answer
 };
 
 /// Tests fleets against all conditions: the objectives, the failures, a burst and the availability.

@@ -156,7 +156,7 @@ void ShardedStore::report_notices(Notices& notices) const {
   if (const std::string stall = moves_ ? moves_->stall() : ""; !stall.empty()) {
     notices.add(NoticeCode::kUnfinished,
                 name(),
-                worded("The resharding of {store} is stuck: {reason}",
+                worded("the resharding of {store} is stuck: {reason}",
                        {{"store", name()}, {"reason", stall}}));
   }
 }

@@ -250,10 +250,11 @@ class Advice(Case):
         for remedies in self.rankings(FAST_COPY, sample=["fix"]):
             self.assertEqual(list(values_of(remedies[0])), ["timeline[0].with.copy"])
         for text in self.texts(FAST_COPY):
+            self.assertNotIn("db.in_sync_min=", text)  # the new shard would refuse the rows, so nothing would move
             self.assertIn("fix now a month p99(read) timeline[0].with.copy=", text)
 
     def test_reads_may_go_to_the_replicas_during_a_failover(self):
-        for found in self.whys(DRAWN):
+        for found in self.whys(DRAWN, "cache.warm=empty"):  # a settled one could be made to hold all rows
             self.offered("sql.read_from=replicas", found["remedies"])
 
     def test_a_lone_database_is_named_although_a_replica_is_not_enough(self):
