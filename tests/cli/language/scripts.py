@@ -25,8 +25,8 @@ USERS = "users: {kind: clients, arrivals: {poisson: 200/s}, users: 20, key: {zip
 # The components around each sort of algorithm. POLICY stands for its name or its script.
 SYSTEMS = {
     "balancer": [USERS % "front.page", "front: {kind: balancer, to: [web.page], balance: POLICY}", WEB],
-    "cache": [USERS % "near.get", "near: {kind: cache, capacity: 50, policy: POLICY, behind: {call: rows.read}}",
-              "rows: {kind: sql}"],
+    "cache": [USERS % "near.get", "rows: {kind: sql}",
+              "near: {kind: cache, capacity: 50, warm: empty, policy: POLICY, behind: {call: rows.read}}"],
     "limiter": [USERS % "gate.page", WEB,
                 "gate: {kind: limiter, limit: 70, per: 700ms, burst: 5, to: [web.page], algorithm: POLICY}"],
     "limits": [USERS % "web.page", GUARDED, "gate: {kind: limits, limit: 3, burst: 2, replicas: 3, algorithm: POLICY}"],
