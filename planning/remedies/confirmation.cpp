@@ -142,7 +142,7 @@ void try_settled_start(LoadRequest scenario,
       if (!notices.all.empty() && std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
         calm.settings.emplace_back("timeline=[]");
         const RunResult same_start =
-            runner.run(runner.load(calm), kStudyOfCheck.with_effort(0), {});
+            runner.run(runner.load(calm), kStudyOfCheck.with_effort(0), {.is_search = true});
         report.events_of_facts += same_start.events;
         std::erase_if(notices.all, [&same_start](const Notice& one) {
           const auto* const objective =
@@ -230,7 +230,7 @@ void explain(const LoadRequest& scenario,
         try {
           other = runner.run(runner.load(request_for(scenario, trial)),
                              kStudyOfCheck.with_effort(kVariantEffort),
-                             {});
+                             {.is_search = true});
           report.stop_reason = other->incomplete_reason;
           report.events_of_facts += other->events;
         } catch (const ScenarioError&) {
