@@ -64,5 +64,5 @@ assert {trial["without"]: trial["confirms"] for trial in found["trials"]} == {"k
 assert json.loads(why(SYSTEM, 0, "--json", "--set", "timeline=[]"))["explained"] == []
 assert "Confirmed: without" in why(SYSTEM, 0, "-v", "--set", "expect=[]")
 assert "Confirmed" not in why(SYSTEM, 4, "-v", "--max-events", "1000")
-assert "api.client.check" in why(SYSTEM, 0, "--fix", command="plan")
+assert "api.client.check" in why(SYSTEM, 0, "--fix", "--set", "accept_gaps=[idle_fault]", command="plan")
 assert not why(SYSTEM, 2, "--set", "api.replicas=many")
