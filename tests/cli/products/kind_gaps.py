@@ -35,7 +35,7 @@ class KindGaps(unittest.TestCase):
                                          ("1s", True, "inconclusive"), ("3.1s", False, "inconclusive")):
             with self.subTest(restore=restore, backup=backup):
                 result = result_of(json.dumps({
-                    "napkin": 1, "name": "gap", "run": {"duration": "20s"}, "expect": ["failed(write) < 500"],
+                    "napkin": 1, "name": "gap", "run": {"duration": "20s"}, "expect": ["failed(write) < 1000"],
                     "components": {
                         "users": {"kind": "clients", "users": "1M", "arrivals": {"constant": "100/s"},
                                   "calls": "db.write"},
