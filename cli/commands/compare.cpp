@@ -144,6 +144,19 @@ bool has_new_gap(const Sides& sides) {
   });
 }
 
+/// Adds the gaps and doubts of the second side to a comparison that has passed.
+Verdict verdict_beside_gaps(const Sides& sides, reports::Findings& answer) {
+  const Notices& notices = sides.after.result->notices;
+  const bool is_withheld = has_new_gap(sides);
+  answer.qualify(notices.why_withheld());
+  if (is_withheld) {
+    answer.withhold_verdict();
+  }
+  answer.qualify(reports::doubt_clause(notices));
+  answer.add_notices(notices.only(NoticeCode::kLaterPhase));
+  return is_withheld ? Verdict::kInconclusive : Verdict::kMet;
+}
+
 int compare(const CompareArguments& arguments) {
   const bool variant = arguments.second.empty();
   if (variant && arguments.settings.empty()) {
@@ -198,13 +211,7 @@ int compare(const CompareArguments& arguments) {
   text.steady_seconds = after.values.is_steady ? after.values.measured_seconds : 0;
   reports::Findings answer = reports::findings_of(text, changes);
   if (after.result && text.gate.verdict == Verdict::kMet) {
-    answer.qualify(after.result->notices.why_withheld());
-    if (has_new_gap(sides)) {
-      text.gate.verdict = Verdict::kInconclusive;
-      answer.withhold_verdict();
-    }
-    answer.qualify(reports::doubt_clause(after.result->notices));
-    answer.add_notices(after.result->notices.only(NoticeCode::kLaterPhase));
+    text.gate.verdict = verdict_beside_gaps(sides, answer);
   }
   const std::string json = reports::comparison_json(text, changes);
   explain_incomparable(sides.incomparable, arguments);

@@ -50,6 +50,20 @@ OpenWaits open_waits_of(const planning::Trials& trials) {
   return {trials.whole_plan(), trials.highest_load(), trials.highest_load()};
 }
 
+void add_caveats_of_evidence(const planning::Trials& trials,
+                             const OpenWaits& open,
+                             reports::Findings& answer,
+                             reports::Json& document) {
+  if (!open.fixed_hit_ratios.empty()) {
+    answer.caveat(open.fixed_hit_ratios + ".", true);
+    document.set("fixed_hit_ratios", evidence_keys(trials.whole_plan()).fixed_hit_ratios);
+  }
+  if (const Notice* const fit = trials.notices().find(NoticeCode::kEvidence);
+      fit != nullptr && only_load(evidence_keys(trials.whole_plan()))) {
+    answer.caveat(fit->text + ".", true);
+  }
+}
+
 /// Prints the answer, writes its page if one is wanted, and returns the exit status.
 template <class Report>
 int print_answer(const PlanArguments& arguments,
@@ -76,14 +90,7 @@ int print_answer(const PlanArguments& arguments,
                  return reports::guess_json(one);
                }));
   document.set("events", trials.effort().events);
-  if (!open.fixed_hit_ratios.empty()) {
-    answer.caveat(open.fixed_hit_ratios + ".", true);
-    document.set("fixed_hit_ratios", evidence_keys(trials.whole_plan()).fixed_hit_ratios);
-  }
-  if (const Notice* const fit = trials.notices().find(NoticeCode::kEvidence);
-      fit != nullptr && only_load(evidence_keys(trials.whole_plan()))) {
-    answer.caveat(fit->text + ".", true);
-  }
+  add_caveats_of_evidence(trials, open, answer, document);
   if (!open.names.empty()) {
     answer.caveat(open.text(), true);
     answer.qualify(open.is_upper_bound() ? "that is an upper bound" : "that may be too high");

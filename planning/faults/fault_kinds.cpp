@@ -12,9 +12,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/model/system_model.h"
-#include "sim/spec/address_book.h"
 #include "sim/spec/random_faults.h"
-#include "sim/yaml/yaml_text.h"
 
 namespace napkin::planning {
 
@@ -119,22 +117,6 @@ void add_place_faults(const ScenarioPlan& plan,
   }
 }
 
-/// The keys of an entry without its times. `instance` replaces the target, unless it is empty.
-std::string action_at(const TimelineEntry& entry, const std::string& instance) {
-  const std::string& verb = entry.kind->name();
-  const Node target = entry.node.at(verb);
-  std::string action = verb + ": " +
-                       (instance.empty()   ? yaml_text(target)
-                        : target.is_list() ? "[\"" + instance + "\"]"
-                                           : "\"" + instance + "\"");
-  for (const NodeEntry& key : entry.node.entries()) {
-    if (key.key != verb && !is_among(key.key, "mtbf mttr for") && !key.value.is_null()) {
-      action += ", " + key.key + ": " + yaml_text(key.value);
-    }
-  }
-  return action;
-}
-
 /// A `kill` replaces the default rate of a whole component, and yields to `planning.faults`.
 void add_random_faults(const TimelineEntry& entry,
                        const ScenarioPlan& plan,
@@ -145,7 +127,7 @@ void add_random_faults(const TimelineEntry& entry,
                        .component = {},
                        .addresses = {entry.verb->target()},
                        .keys = {fault.mtbf, fault.length},
-                       .actions = {action_at(entry, "")},
+                       .actions = {random_fault_action(entry, "")},
                        .is_moment = fault.is_moment};
   if (fault.instances.empty()) {
     kinds.push_back(base);
@@ -153,8 +135,6 @@ void add_random_faults(const TimelineEntry& entry,
   }
   const SystemModel model(plan);
   const bool kills = entry.kind->name() == "kill";
-  const bool falls_silent = kills && !entry.node.at("power_fails") &&
-                            AddressBook(plan).is_place(*parse_address(entry.verb->target()));
   for (const RandomFault::Instances& hit : fault.instances) {
     const std::string& name = hit.part->name;
     const auto is_stated = [&name](const FaultKind& one) {
@@ -183,7 +163,8 @@ void add_random_faults(const TimelineEntry& entry,
       kind.name = entry.describe(kind.name);
       kind.count *= hit.share > 0 ? hit.share : 1;
       kind.actions = collected(kind.addresses, [&](const std::string& address) {
-        return action_at(entry, address) + (falls_silent ? ", power_fails: true" : "");
+        return random_fault_action(entry, address) +
+               (fault.falls_silent ? ", power_fails: true" : "");
       });
       kinds.push_back(std::move(kind));
     }

@@ -8,6 +8,7 @@
 #include "sim/base/units.h"
 #include "sim/history/store_history.h"
 #include "sim/measure/assessment.h"
+#include "sim/model/as_written.h"
 
 namespace napkin {
 
@@ -59,7 +60,7 @@ void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
 }
 
 void note_unexpected_answers(const ScenarioPlan& plan, RunResult& result) {
-  if (plan.expectations.empty() && !plan.root.at("expect").items().empty()) {
+  if (plan.expectations.empty() && has_written_objectives(plan)) {
     return;  // a trial that only measures has set the objectives aside
   }
   for (Notice& notice : result.notices.all) {

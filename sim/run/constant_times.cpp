@@ -12,6 +12,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/as_written.h"
 #include "sim/model/durations.h"
 #include "sim/run/intentions.h"
 #include "sim/stats/fullness.h"
@@ -20,30 +21,13 @@ namespace napkin {
 
 namespace {
 
-/// The place at which the scenario has this time without a distribution; absent if it has none.
-Node plain_time_in(const Node& node, double nanoseconds) {
-  if (node.is_scalar()) {
-    const Origin origin = node.mark().origin();
-    const Parsed<Quantity> time = parse_quantity(node.text(), QuantityKind::kDuration);
-    const bool is_own = origin != Origin::kProduct && origin != Origin::kDefault;
-    return is_own && time && static_cast<double>(time->whole) == nanoseconds ? node : Node();
-  }
-  Node found;
-  if (node.find("constant") == nullptr) {
-    for_each_child(node, [&](const Node& child) {
-      found = found ? found : plain_time_in(child, nanoseconds);
-    });
-  }
-  return found;
-}
-
 /// The times on the path of a request. Variances are in square nanoseconds.
 struct PathSpread {
   double variance = 0;          // of its distributions
   double missing_variance = 0;  // that its plain times would have as exponential ones
   double missing_wait_ns = 0;   // the mean of the further waits for cores that this would cause
   double longest_ns = 0;        // of the plain times
-  Node longest{};
+  std::optional<Mark> longest{};
 };
 
 /// By the formula of Pollaczek and Khinchine, exponential work doubles the wait for a core. With
@@ -84,8 +68,8 @@ void add_spread_of(const Traffic::Operation& operation,
       continue;
     }
     spread.variance += count * piece.time.variance();
-    const Node plain =
-        piece.time.is_constant() ? plain_time_in(operation.part->node, mean) : Node();
+    const std::optional<Mark> plain =
+        piece.time.is_constant() ? place_of_plain_time(*operation.part, mean) : std::nullopt;
     if (!plain) {
       continue;
     }
@@ -160,7 +144,7 @@ void note_constant_times(const ScenarioPlan& plan, RunResult& result) {
                          "a mean, write {{exponential: {time}}}",
                {{"measure", objective.measure.text},
                 {"time", format_quantity(Law::to_duration(spread.longest_ns))}}),
-        position_of(spread.longest.mark()));
+        position_of(*spread.longest));
     if (is_near) {
       result.notices.add(std::move(notice));
       return;

@@ -8,6 +8,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/measure/run_states.h"
+#include "sim/model/component_model.h"
 
 namespace napkin {
 
@@ -44,7 +45,8 @@ void weigh_idle_copies(const ScenarioPlan& plan, RunResult& result) {
         continue;
       }
       const std::string key = std::get<std::string>(name->value);
-      const bool is_written = part->node.find(key) != nullptr;
+      const ComponentModel model = model_of(plan, plan.part_index(), *part);
+      const bool is_written = find_in(model.written_keys, key) != nullptr;
       const auto [server, busy] = busiest_cores_in_any_state(result, *own);
       if (busy < (is_written ? kBusyForAdvice : kBusyForDoubt)) {
         continue;

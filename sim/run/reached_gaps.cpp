@@ -12,6 +12,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/as_written.h"
 #include "sim/model/component_model.h"
 #include "sim/model/part_product.h"
 #include "sim/net/model_path.h"
@@ -350,8 +351,7 @@ class TakenPaths {
       const auto is_elsewhere = [&](const ScenarioPlan::Part& one) {
         return one.path == plan_.parts[part].path && one.region != plan_.parts[part].region;
       };
-      return plan_.parts[part].node.find("regions") != nullptr ||
-             std::ranges::any_of(plan_.parts, is_elsewhere);
+      return lists_regions(plan_.parts[part]) || std::ranges::any_of(plan_.parts, is_elsewhere);
     }
     const auto has_noted = [&](const auto& region) {
       return region->decisions().has_path(&component, path);

@@ -310,13 +310,10 @@ void note_idle_faults(const ScenarioPlan& plan,
 }
 
 /// The loader warns of a `crash` that was meant to last until a `restart`. That outage never came.
-void weigh_short_crashes(const ScenarioPlan& plan, RunResult& result) {
-  for (const TimelineEntry& entry : plan.keys.timeline) {
-    const std::string subject = "the outage of " + entry.node.at("crash").text();
-    for (Notice& notice : result.notices.all) {
-      if (notice.code == NoticeCode::kUnjudged && notice.subject == subject) {
-        notice.risk = Risk{.worsens = {std::string(Risk::kAnything)}};
-      }
+void weigh_short_crashes(RunResult& result) {
+  for (Notice& notice : result.notices.all) {
+    if (notice.code == NoticeCode::kUnjudged && notice.subject.starts_with("the outage of ")) {
+      notice.risk = Risk{.worsens = {std::string(Risk::kAnything)}};
     }
   }
 }
@@ -327,7 +324,7 @@ void note_untested_faults(const ScenarioPlan& plan,
                           std::span<const RunResult> replications,
                           RunResult& result) {
   note_random_faults(plan, replications, result);
-  weigh_short_crashes(plan, result);
+  weigh_short_crashes(result);
   // A command tries its faults on every design, whether or not that design has a use for the
   // target.
   if (result.complete && !plan.allows_empty_places) {

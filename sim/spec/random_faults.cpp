@@ -7,8 +7,10 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/units.h"
 #include "sim/component/machines.h"
 #include "sim/spec/address_book.h"
+#include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
@@ -85,6 +87,8 @@ RandomFault random_fault_of(const TimelineEntry& entry, const ScenarioPlan& plan
     return fault;
   }
   const AddressBook book(plan);
+  fault.falls_silent =
+      entry.kind->name() == "kill" && !entry.node.at("power_fails") && book.is_place(*target);
   if (book.is_in_region(*target)) {
     fault.instances = instances_in_place(*target, plan);
   }
@@ -94,6 +98,21 @@ RandomFault random_fault_of(const TimelineEntry& entry, const ScenarioPlan& plan
     }
   }
   return fault;
+}
+
+std::string random_fault_action(const TimelineEntry& entry, const std::string& instance) {
+  const std::string& verb = entry.kind->name();
+  const Node target = entry.node.at(verb);
+  std::string action = verb + ": " +
+                       (instance.empty()   ? yaml_text(target)
+                        : target.is_list() ? "[\"" + instance + "\"]"
+                                           : "\"" + instance + "\"");
+  for (const NodeEntry& key : entry.node.entries()) {
+    if (key.key != verb && !is_among(key.key, "mtbf mttr for") && !key.value.is_null()) {
+      action += ", " + key.key + ": " + yaml_text(key.value);
+    }
+  }
+  return action;
 }
 
 }  // namespace napkin

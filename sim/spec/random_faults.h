@@ -24,6 +24,7 @@ struct RandomFault {
   /// The mean. A fault without an end takes half a month, and one of a moment takes a second.
   Duration length{0};
   bool is_moment = false;
+  bool falls_silent = false;           ///< it kills a place, whose power fails by default
   std::vector<Instances> instances{};  ///< empty if it hits its whole target at once
 
   /// The number of the things that fail independently.
@@ -32,5 +33,9 @@ struct RandomFault {
 
 /// Requires: the entry has an `mtbf`. The result refers to `plan`.
 [[nodiscard]] RandomFault random_fault_of(const TimelineEntry& entry, const ScenarioPlan& plan);
+
+/// The keys of an entry without its times. `instance` replaces the target, unless it is empty.
+[[nodiscard]] std::string random_fault_action(const TimelineEntry& entry,
+                                              const std::string& instance);
 
 }  // namespace napkin

@@ -16,6 +16,7 @@
 #include "sim/measure/assessment.h"
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/as_written.h"
 #include "sim/model/autoscaling.h"
 #include "sim/model/held_peaks.h"
 #include "sim/model/settled_keys.h"
@@ -186,9 +187,7 @@ std::optional<PeakPlan> plan_at_peak(const ScenarioPlan& plan,
       peak = {std::move(*steady), joined(variant.settings, settled)};
     }
   }
-  for (std::string& setting : peak.settings) {
-    setting = shortest_path(plan.root, setting);
-  }
+  peak.settings = with_shortest_paths(plan, std::move(peak.settings));
   RunKeys& keys = peak.plan.keys.run;
   if (variant.until != written.duration) {
     keys.duration = variant.until;
