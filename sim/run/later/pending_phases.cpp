@@ -250,14 +250,15 @@ bool has_idled(const ResourceResult& resource, const ResourceWindow& end) {
 }
 
 /// True if the queue still empties, and is far shorter than chance would make that of a full
-/// server: the root of the number of its requests. A balancer that prefers short queues does this.
-bool keeps_queue_short(const ResourceResult& resource, const ResourceWindow& end) {
+/// server: the root of the number of its requests since the start, also if `result` is only a late
+/// stretch. A balancer that prefers short queues does this.
+bool keeps_queue_short(const RunResult& result,
+                       const ResourceResult& resource,
+                       const ResourceWindow& end) {
   constexpr float kUseMax = 0.999F;
   constexpr double kTimesShorter = 3;
-  double served = 0;
-  for (const ResourceWindow& window : resource.windows) {
-    served += static_cast<double>(window.served);
-  }
+  const double served = 4 * static_cast<double>(end.served) * to_seconds(result.simulated()) /
+                        to_seconds(result.measured());
   return end.use < kUseMax &&
          kTimesShorter * static_cast<double>(resource.queue_maximum) < std::sqrt(served);
 }
@@ -281,7 +282,7 @@ void add_backlogs(const ScenarioPlan& plan, const RunResult& result, SlowProcess
                    .subject = component.name,
                    .next_phase = 2 * result.duration,
                    .is_likely_harmless = use < kAlwaysBusy || end.arrived < end.served ||
-                                         keeps_queue_short(resource, end),
+                                         keeps_queue_short(result, resource, end),
                    .is_open_ended = true});
         }
       }
