@@ -44,6 +44,7 @@ auto rank_of(const Remedy& one, const std::set<std::string>& blamed) {
                     one.harm(),
                     -std::ssize(one.turned),
                     std::round(100 * std::max(one.extra_cost.value_or(HUGE_VAL), 0.0)),
+                    !one.gaps().empty(),
                     one.switches_off() || has(only_waits_longer),
                     has([](const Candidate& key) { return key.key_class == KeyClass::kCapacity; }),
                     one.changes.size(),
@@ -156,6 +157,18 @@ bool Remedy::switches_off() const {
 bool Remedy::gives_up() const {
   return !effects.empty() ||
          std::ranges::any_of(changes, [](const Change& one) { return one.candidate.weakens; });
+}
+
+std::vector<std::string> Remedy::gaps() const {
+  std::vector<std::string> names;
+  if (confirmed.run) {
+    for (const Notice& notice : confirmed.run->notices.all) {
+      if (notice.withholds && !notice.awaits_further_runs()) {
+        add_once(names, notice.gap_name());
+      }
+    }
+  }
+  return names;
 }
 
 double Remedy::harm() const {

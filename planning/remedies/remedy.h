@@ -47,6 +47,9 @@ struct Remedy {
   /// True if it has a side effect, or weakens a guarantee.
   [[nodiscard]] bool gives_up() const;
 
+  /// The names of the known gaps that could turn an objective with it, and that no run can close.
+  [[nodiscard]] std::vector<std::string> gaps() const;
+
   /// The size of its worst side effect, roughly as a share of the requests; 0 if it gives nothing
   /// up.
   [[nodiscard]] double harm() const;

@@ -81,9 +81,10 @@ std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_c
                      (is_of_lump(notice)
                           ? "the runs are too short for the rare events of " + notice.subject
                           : notice.subject + " has not settled when the runs end"));
-      } else if (notice.withholds && !notice.awaits_further_runs()) {
-        add_once(all, "the known gap " + notice.gap_name() + " could turn an objective");
       }
+    }
+    for (const std::string& gap : remedy.gaps()) {
+      all.push_back("the known gap " + gap + " could turn an objective");
     }
   }
   return all;

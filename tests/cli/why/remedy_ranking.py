@@ -149,6 +149,15 @@ timeline: [{at: 2s, do: db.reshard, with: {shards: 2, copy: 30MB/s, row_work: 25
 run: {duration: 20s}
 expect: [p99(read) < 55ms]
 """
+ONE_WORKER = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, key: {uniform: {low: 0, high: 100}}, calls: topic.publish}
+  topic: {like: kafka, consumers: [{call: web.page, workers: 1}]}
+  web: {kind: service, on: {page: [{call: cache.get, not_found: [{wait: 80ms}, {call: cache.put}]}]}}
+  cache: {kind: cache, capacity: 20}
+run: {duration: 20s}
+expect: [lag(topic) < 2s]
+"""
 
 
 def values_of(remedy):
@@ -252,6 +261,12 @@ class Advice(Case):
         for text in self.texts(FAST_COPY):
             self.assertNotIn("db.in_sync_min=", text)  # the new shard would refuse the rows, so nothing would move
             self.assertIn("fix now a month p99(read) timeline[0].with.copy=", text)
+
+    def test_a_gap_counts_only_against_the_fix_that_has_it(self):  # more workers need more than Kafka's one partition
+        first, second = json.loads(self.napkin(0, "plan --fix --json", ONE_WORKER))["fixes"][:2]
+        self.assertEqual(list(values_of(first)), ["cache.capacity"])
+        self.assertIn("the known gap one_partition", second["drawbacks"])
+        self.assertIn("accept_gaps: [one_partition]", self.napkin(3, "plan --fix", ONE_WORKER, "users.key=null"))
 
     def test_reads_may_go_to_the_replicas_during_a_failover(self):
         for found in self.whys(DRAWN, "cache.warm=empty"):  # a settled one could be made to hold all rows
