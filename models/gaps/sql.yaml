@@ -18,3 +18,11 @@ gaps:
     one_server: true
     effect: a real primary that starts empty finds none of its rows until somebody restores them
     name: empty_primary
+  - what: >-
+      Pools that start together share the free connections evenly.
+    kinds: [sql]
+    when: [overbooked]
+    worsens: [outage]
+    effect: the pools keep more connections than the server accepts, so a real process that starts last can get none
+    remedy: make the pools smaller, or raise max_connections
+    name: overbooked_pools

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "sim/component/component.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -99,6 +100,9 @@ bool ConnectionTable::admits() {
   if (expected_ >= limit_) {
     full_until_ = now + kFullAfterRefusal;
     needed_ = std::max(needed_, expected_);
+  }
+  if (expected_ > limit_) {
+    note_path(host_, "overbooked");
   }
   record_decision(host_.region(), DecisionType::kRefusedConnection, host_, limit_);
   return false;

@@ -54,5 +54,10 @@ cases:
       {of: sql, it: {replicas: 2}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", disk_lost: true, for: 1s}]}
     led_empty and unrestored > 0s:
       {of: sql, it: {rows: 1M}, timeline: [{at: 2s, kill: it, disk_lost: true, for: 1s}]}
+    overbooked:
+      of: sql
+      users: {calls: web.page}
+      web: {on: {page: [{call: it.read, connections: {min: 4, max: 4}}]}}
+      it: {max_connections: 10}
   storage:
     rate > 3500/s and without like: {of: object_store, users: {arrivals: {constant: 4k/s}}, run: {duration: 1s}}

@@ -9,6 +9,8 @@ effects:
     gives:
       - [{synchronous_standby_names: "*"}, 0]
       - [{synchronous_standby_names: ""}, 20]
+      - [{synchronous_standby_names: true}, 0]
+      - [{synchronous_standby_names: false}, 20]
       - [{synchronous_standby_names: "*", synchronous_commit: local}, 20]
       - [{replicas: 3, synchronous_standby_names: "ANY 1 (s2, s3)"}, 20]
       - [{replicas: 3, synchronous_standby_names: "ANY 2 (s1, s2)"}, 0]
