@@ -14,8 +14,8 @@ const OUTLETS = ['calls', 'on', 'consumers', 'behind', 'origin', 'to', 'deliver'
 export const FIRST_OPERATION = 'handle';
 /**
  * What a new box of a scenario gets, if its kind has all these keys. With the defaults, a cache would hit nothing, an
- * object store would be empty, a queue could keep only four workers busy, and the many users of a dead push server would
- * make each run slow.
+ * object store would be empty, a queue could keep only four workers busy, and the many users of a dead push server
+ * would make each run slow.
  */
 const FIRST_SETTINGS: Keys[] = [
   {arrivals: {poisson: '100/s'}, users: '2k', key: {zipf: {n: '200k', s: '0.8'}}},

@@ -35,6 +35,7 @@ std::vector<double> floors_of_level(const NamedSeries& level, std::size_t parts)
   const std::size_t size = level.values.size();
   const auto first = level.values.begin();
   std::vector<double> floors;
+  floors.reserve(parts);
   for (std::size_t part = 0; part < parts; ++part) {
     floors.push_back(
         *std::min_element(first + static_cast<std::ptrdiff_t>(part * size / parts),
