@@ -126,7 +126,7 @@ settings:
   - {name: ttl, key: silent_timeout, unit: s, implied: true, means: {"#": value, "*": keep}, example: 60}
   - {name: loop_wait, key: heartbeat_every, unit: s, example: 5}
   - {name: synchronous_standby_names, key: acknowledge_timeout, implied: true, when: replicas > 1,
-     unless: synchronous_mode, means: {"": keep, "off": keep, "null": keep, "*": never}, example: "*"}
+     unless: synchronous_mode, means: {'""': keep, "off": keep, "null": keep, "*": never}, example: "*"}
   - {name: loop_wait, key: acknowledge_timeout, unit: s, implied: true, means: {"#": "{value / 2}", "*": keep},
      example: 5}
   - {name: loop_wait, key: restart_takes, unit: s, implied: true, means: {"#": "{2s + value / 2}", "*": keep},

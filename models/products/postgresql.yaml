@@ -166,15 +166,15 @@ settings:
   - {name: max-rate, key: copy_rate, unit: KiB/s,
      means: {"*k": "{value / 1k * 1KiB/s}", "*M": "{value / 1M * 1MiB/s}"}, example: 10240}
   - {name: synchronous_standby_names, key: replication, implied: true, when: replicas > 1,
-     means: {"": keep, "off": keep, "null": keep, "*": semi_sync}, example: "*"}
+     means: {'""': keep, "off": keep, "null": keep, "*": semi_sync}, example: "*"}
   - {name: synchronous_standby_names, key: acknowledgements, implied: true, when: replicas > 1,
      unless: synchronous_mode, example: "ANY 2 (a, b)",
-     means: {"": keep, "off": keep, "null": keep, "any 1*(*": keep, "*1*(*": 1, "*2*(*": 2, "*3*(*": 3, "*(*": ignore,
+     means: {'""': keep, "off": keep, "null": keep, "any 1*(*": keep, "*1*(*": 1, "*2*(*": 2, "*3*(*": 3, "*(*": ignore,
              "*": 1}}
   # The first of these three rows that gives a size counts. wal_keep_size is a minimum beside a slot's limit.
   - {name: max_slot_wal_keep_size, key: log_size, unit: MiB, implied: true, example: 10240,
      means: {"-1": keep, "#": "{value}", "*": ignore}, at_least: kept + 16MiB, names: {kept: [wal_keep_size, 0B]}}
-  - {name: primary_slot_name, key: log_size, implied: true, means: {"": keep, "off": keep, "null": keep, "*": 1000TB},
+  - {name: primary_slot_name, key: log_size, implied: true, means: {'""': keep, "off": keep, "null": keep, "*": 1000TB},
      example: standby_1}
   - {name: wal_keep_size, key: log_size, unit: MiB, implied: true, formula: value + 16MiB, example: 10240,
      means: {"-*": ignore, "#": value, "*": ignore}}

@@ -259,7 +259,7 @@ settings:
   - {name: auto-aof-rewrite-percentage, means: {"100": keep, "0": ignore, "#": keep}, example: 0}
   - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
   - {name: replica-read-only, aliases: [slave-read-only], means: {"yes": keep}, example: "no"}
-  - {name: save, key: resumes, implied: true, means: {"": "false", "off": "false", "*": keep}, example: 60 1}
+  - {name: save, key: resumes, implied: true, means: {'""': "false", "off": "false", "*": keep}, example: 60 1}
   - {name: cluster-migration-barrier, means: {"1": keep, "0": ignore, "#": keep}, example: 0}
 not_modelled: [client-output-buffer-limit]
 only_in_faults: [cluster-allow-reads-when-down, cluster-migration-barrier, cluster-replica-validity-factor,

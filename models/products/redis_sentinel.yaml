@@ -215,7 +215,7 @@ settings:
   - {name: auto-aof-rewrite-percentage, means: {"100": keep, "0": ignore, "#": keep}, example: 0}
   - {name: lua-time-limit, means: {"5000": keep, "0": keep}, example: 10}
   - {name: replica-read-only, aliases: [slave-read-only], means: {"yes": keep}, example: "no"}
-  - {name: save, key: resumes, implied: true, means: {"": "false", "off": "false", "*": keep}, example: 60 1}
+  - {name: save, key: resumes, implied: true, means: {'""': "false", "off": "false", "*": keep}, example: 60 1}
   - {name: parallel-syncs, means: {"1": keep, "0": ignore, "#": keep}, example: 0}
   # The Sentinels cancel a promotion that takes longer than this.
   - {name: failover-timeout, key: fail_over_pause, unit: ms, implied: true, example: 60000,

@@ -103,7 +103,7 @@ Node meaning_of(const OwnSetting& setting, const Node& value) {
   const std::string word =
       value.is_map() || value.is_list() ? lower_case(yaml_text(value)) : plain_word(value.text());
   for (const NodeEntry& entry : setting.means.entries()) {
-    if (entry.key.empty() ? value.text().empty() && word == "true"
+    if (entry.key == R"("")" ? value.text().empty() && word == "true"
         : entry.key == "#"
             ? amount && (!passes_value_on(entry.value) || fits_kind(setting, amount->kind))
             : fits_pattern(plain_word(entry.key), word)) {
