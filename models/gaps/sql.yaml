@@ -23,6 +23,7 @@ gaps:
     kinds: [sql]
     when: [overbooked]
     worsens: [outage]
+    by: 1h
     effect: the pools keep more connections than the server accepts, so a real process that starts last can get none
     remedy: make the pools smaller, or raise max_connections
     name: overbooked_pools
