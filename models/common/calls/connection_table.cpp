@@ -56,6 +56,12 @@ bool ConnectionTable::open(const Host& caller) {
   Client& client = clients_[&caller];
   const bool is_admitted = admits();
   count(client, is_admitted ? 1 : 0, 0, 0);
+  if (!is_admitted && expected_ > limit_ && client.pooled > 0) {
+    if (short_pool_ != nullptr && short_pool_ != &caller) {
+      note_path(host_, "overbooked");
+    }
+    short_pool_ = &caller;
+  }
   return is_admitted;
 }
 
@@ -100,9 +106,6 @@ bool ConnectionTable::admits() {
   if (expected_ >= limit_) {
     full_until_ = now + kFullAfterRefusal;
     needed_ = std::max(needed_, expected_);
-  }
-  if (expected_ > limit_) {
-    note_path(host_, "overbooked");
   }
   record_decision(host_.region(), DecisionType::kRefusedConnection, host_, limit_);
   return false;

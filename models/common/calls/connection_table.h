@@ -98,6 +98,7 @@ class ConnectionTable final : public HostResource, private HostListener {
   std::int64_t expected_ = 0;
   std::int64_t needed_ = 0;           // the largest `expected_` at a refusal
   std::int64_t idle_at_refusal_ = 0;  // at the last one
+  const Host* short_pool_ = nullptr;  // the last one that got only a part of its connections
   Time full_until_{0};
   Time changed_{0};
   double busy_ns_ = 0;  // until `changed_`

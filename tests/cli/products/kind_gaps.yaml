@@ -57,7 +57,8 @@ cases:
     overbooked:
       of: sql
       users: {calls: web.page}
-      web: {on: {page: [{call: it.read, connections: {min: 4, max: 4}}]}}
-      it: {max_connections: 10}
+      web: {replicas: 1, on: {page: [{call: it.read}]}}
+      it: {max_connections: 16, client: {like: hikaricp}}
+      timeline: [{at: 2s, add: {to: web, replicas: 2}}]
   storage:
     rate > 3500/s and without like: {of: object_store, users: {arrivals: {constant: 4k/s}}, run: {duration: 1s}}
