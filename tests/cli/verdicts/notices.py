@@ -226,10 +226,11 @@ class Notices(Case):
         close = WEB.replace("constant: 100/s", "poisson: 100/s").replace("p50(view) < 1s", "p99(view) < 8ms")
         self.assertEqual(self.notices(0, close), {"constant_times": "doubt"})
         self.check(1, close, "web.on.view=[{work: {exponential: 2ms}}]")
-        for harmless in ("web.on.view=[{work: {constant: 2ms}}]", "expect=[p99(view) < 20ms]",
+        for harmless in ("web.on.view=[{work: {constant: 2ms}}]", "expect=[p99(view) < 100ms]",
                          "expect=[p50(view) < 3ms]", "web.on.view=[{work: 100us}, {work: {exponential: 1ms}}]"):
             self.assertEqual(self.notices(0, close, harmless), {}, harmless)
-        self.assertIn("such as 2ms is constant", self.napkin(0, "run -v", close, "expect=[p99(view) < 20ms]"))
+        self.assertIn("such as 2ms is constant", self.napkin(0, "run -v", close, "expect=[p99(view) < 100ms]"))
+        self.assertEqual(self.notices(0, close, "expect=[p99(view) < 30ms]"), {"constant_times": "doubt"})
 
     def test_copies_without_reads_are_a_doubt_beside_a_busy_primary(self):  # 100/s x 7.5ms
         store = ("components.db={kind: sql, replicas: 2, cores: 1, read: 7.5ms}", "web.on.view=[{call: db.read}]")
