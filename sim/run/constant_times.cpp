@@ -106,9 +106,8 @@ bool is_met_high_percentile(const ExpectationResult& objective) {
 
 void note_constant_times(const ScenarioPlan& plan, RunResult& result) {
   constexpr double kOtherVarianceMax = 0.1;
-  constexpr double kGrowthMin =
-      0.25;  // otherwise the figure rests on something else, as on a fault
-  constexpr double kNearLimit = 0.2;  // real tails can be far longer than exponential ones
+  constexpr double kGrowthMin = 0.25;  // or the figure rests on something else, such as a fault
+  constexpr double kNearLimit = 0.2;   // real tails can be far longer than exponential ones
   if (std::ranges::none_of(result.expectations, is_met_high_percentile) || expects_overload(plan)) {
     return;
   }
