@@ -12,10 +12,11 @@ if(NAPKIN_TOGETHER AND PROJECT_IS_TOP_LEVEL AND napkin_compilers GREATER 0)
 endif()
 
 # Cold sources run before or after a simulation. g++ inlines only their smallest calls, and leaves out its dearest passes.
+# The loader and the model are not among them, because their time grows with the size of a scenario.
 set(napkin_cold_sources
   "(cli|planning|reports|teaching)/"
   "import/(calibration|comparison|configs|writing)/"
-  "sim/(compile|measure|model|run/(calendar|causes|later|lumps)|scenario|spec|swarm|timeline)/"
+  "sim/(measure|run/(calendar|causes|later|lumps)|swarm|timeline)/"
   "models/(common|components)/.*(keys|profile|trials)\\.cpp$")
 list(JOIN napkin_cold_sources "|" napkin_cold_sources)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
