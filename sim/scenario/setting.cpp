@@ -24,7 +24,7 @@
 namespace napkin {
 namespace {
 
-constexpr std::size_t kStepsMax = 32;
+constexpr std::size_t kStepsOfSettingMax = 32;
 constexpr std::size_t kFurtherItem = std::string::npos;  // the index [+]
 
 constexpr std::array<std::string_view, 16> kSections = {"napkin",
@@ -47,7 +47,7 @@ constexpr std::array<std::string_view, 16> kSections = {"napkin",
 // Splits "timeline[0].at" into timeline, [0], at; returns nothing if it is not a path.
 std::optional<std::vector<SettingStep>> read_path(std::string_view path) {
   std::vector<SettingStep> steps;
-  while (steps.size() < kStepsMax) {
+  while (steps.size() < kStepsOfSettingMax) {
     const std::size_t dot = path.find('.');
     std::string_view part = path.substr(0, dot);
     const std::size_t bracket = std::min(part.find('['), part.size());
