@@ -122,7 +122,7 @@ std::string blurred_text(const Expectation& expectation, const Estimate& measure
               : "anywhere from " + lowest + " to " + value_text(kind, *measured.highest));
 }
 
-std::string joined(const std::string& one, const std::string& other) {
+std::string both_reasons(const std::string& one, const std::string& other) {
   return one.empty() || other.empty() ? one + other : one + "; " + other;
 }
 
@@ -155,9 +155,9 @@ void judge_expectations(const std::vector<Expectation>& expectations,
                               : 0;
     const bool is_blurred =
         judged.times_longer > 0 && measured.has_interval() && evidence.takes_changes_for_noise();
-    judged.reason = joined(
-        joined(is_blurred ? blurred_text(expectation, measured) : judgement.reason,
-               deciding_length(judged.times_longer, measured, result)),
+    judged.reason = both_reasons(
+        both_reasons(is_blurred ? blurred_text(expectation, measured) : judgement.reason,
+                     deciding_length(judged.times_longer, measured, result)),
         note_on_failures(
             expectation.measure, evidence.failed_share(), judgement.verdict == Verdict::kMissed));
     write_value(measured, judged);
@@ -233,8 +233,8 @@ void judge_claims(const std::vector<Claim>& claims,
     judged.times_longer = judgement.verdict == ClaimVerdict::kInconclusive
                               ? times_longer(measured, edge_of(claim, measured))
                               : 0;
-    judged.reason = joined(
-        joined(judgement.reason, deciding_length(judged.times_longer, measured, result)),
+    judged.reason = both_reasons(
+        both_reasons(judgement.reason, deciding_length(judged.times_longer, measured, result)),
         note_on_failures(claim.measure, failed_share, judgement.verdict == ClaimVerdict::kRefuted));
     judged.known = claim.known;
     judged.is_estimated = claim.estimated.has_value();
