@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view kNameEnd = "( \t,)<>=!";
 constexpr std::string_view kArgumentEnd = ",)";
 
-std::string_view take_until(std::string_view text, std::size_t& position, std::string_view ends) {
+std::string_view read_until(std::string_view text, std::size_t& position, std::string_view ends) {
   skip_spaces(text, position);
   const std::size_t end = std::min(text.find_first_of(ends, position), text.size());
   const std::string_view taken = text.substr(position, end - position);
@@ -73,7 +73,7 @@ std::string usual_name(std::string_view written) {
 Measure read_function(std::string_view text, std::size_t& position, std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
-  const std::string name = usual_name(take_until(text, position, kNameEnd));
+  const std::string name = usual_name(read_until(text, position, kNameEnd));
   if (name.empty()) {
     throw Mistake{"expected a measure", fmt::format("such as p99({})", example), start};
   }
@@ -92,7 +92,7 @@ Measure read_function(std::string_view text, std::size_t& position, std::string_
 Address read_target(std::string_view text, std::size_t& position, std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
-  const std::string_view word = take_until(text, position, kArgumentEnd);
+  const std::string_view word = read_until(text, position, kArgumentEnd);
   Parsed<Address> read = parse_address(word);
   if (!read) {
     throw Mistake{word.empty() ? "the measure has no target" : read.mistake.message,
@@ -143,7 +143,7 @@ void read_argument(std::string_view text,
                    std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
-  const std::string_view word = take_until(text, position, kArgumentEnd);
+  const std::string_view word = read_until(text, position, kArgumentEnd);
   if (word == "end") {
     if (measure.info.pooling != Pooling::kLatest) {
       throw Mistake{fmt::format("{} does not accept \"end\"", measure.function),
