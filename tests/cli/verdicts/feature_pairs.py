@@ -298,8 +298,9 @@ class PushServers(Pairs):
 
     def test_a_fault_of_servers_that_nothing_calls_is_pointed_out(self):
         idle = "components.ws={kind: push_service, users: 10, connected: 10, deliver: users.deliver}"
-        self.assertIn("Nothing calls ws", self.napkin(0, "check --effort 0", WEB, idle, "kill=ws@5s"))
-        self.assertNotIn("Nothing calls", self.napkin(None, "check --effort 0", WEB, idle, "kill=web@5s"))
+        web = WEB.replace("work: 10ms", "work: {constant: 10ms}")
+        self.assertIn("Nothing calls ws", self.napkin(0, "check --effort 0", web, idle, "kill=ws@5s"))
+        self.assertNotIn("Nothing calls", self.napkin(None, "check --effort 0", web, idle, "kill=web@5s"))
 
     def test_connections_break_with_their_balancer(self):
         front = "components.front={kind: balancer, replicas: 2, to: [sockets.connect]}", "sockets.through=front.connect"
