@@ -63,7 +63,8 @@ class Formulas(Case):
         self.assertTrue(65 < float(re.search(r"carries (\S+)/s", answer)[1]) < 83.3, answer)
 
     def test_a_busy_later_state_is_followed_until_it_is_decided(self):  # its first minute shows a p99 of 199 ms
-        self.assertIn("a condition on now acts after 4min, and then", self.napkin(3, "check", TWO_TURNS))
+        self.assertRegex(self.napkin(3, "check", TWO_TURNS),
+                         r"not for long: a condition on now acts after 4min, and over \S+, p99\(view\) is 3\d\dms")
         self.assertIn("MET The objective holds. ", self.napkin(0, "check --load 40/s", TWO_TURNS))
 
     def test_a_later_state_that_stays_undecided_is_a_known_gap(self):
