@@ -23,11 +23,11 @@ components:
     cores: 1
     on:
       view:
-        - branch: [{when: now > 50s, steps: [{work: 10ms}]}, {steps: [{work: 5ms}]}]
+        - branch: [{when: now > 50s, steps: [{work: {constant: 10ms}}]}, {steps: [{work: {constant: 5ms}}]}]
         - {call: cache.get, not_found: [{call: db.read, as: row}, {call: cache.put, value: row}]}
         - branch: [{when: now > 4min, steps: [{call: db.write}]}, {steps: [{wait: 1us}]}]
   cache: {kind: cache, capacity: 2k, warm: settled}
-  db: {kind: sql, cores: 1, read: 2ms, write: 15ms}
+  db: {kind: sql, cores: 1, read: {constant: 2ms}, write: {constant: 15ms}}
 run: {duration: 60s}
 expect: [p99(view) < 300ms]
 """
