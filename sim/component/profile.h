@@ -292,7 +292,7 @@ struct Profile {
     bool has_even_arrivals = false;  ///< together with the other sources of its component
   };
 
-  /// A store that starts without data, and that nobody would only read.
+  /// A store that starts without data. Reading it without any write is a mistake.
   struct EmptyStart {
     std::string read;   ///< an operation
     std::string write;  ///< likewise

@@ -1,4 +1,4 @@
-// What it means for a result that a cache is empty: at the start of the run, or after a later loss.
+// The effect of an empty cache on a result, at the start of the run or after a later loss.
 #pragma once
 
 #include "sim/model/traffic.h"

@@ -44,7 +44,7 @@ bool was_full(const RunResult& run) {
   });
 }
 
-/// What the other run does that the first does not.
+/// The difference between the end of another run and that of the first one.
 struct OtherEnd {
   std::string text{};                  ///< empty if they end alike
   std::vector<std::string> worsens{};  ///< empty if the other run is the better one

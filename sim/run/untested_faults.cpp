@@ -50,7 +50,7 @@ Risk risk_of_absent(const RandomFault& fault, const RunResult& result) {
   return risk;
 }
 
-/// What the runs have seen of a random fault. Times are in seconds.
+/// The exposure of the runs to a random fault. Times are in seconds.
 struct FaultExposure {
   double measured = 0;  // in all runs
   double down = 0;      // within that time, summed over the hosts
@@ -141,7 +141,7 @@ std::optional<Risk> risk_of_random(const TimelineEntry& entry,
     risk.effect = event + " came in no run";
     return risk;
   }
-  // Only a fault that comes and goes for ever has a share of the time.
+  // A share of down time exists only for a fault that is repaired and repeats without an end.
   if (entry.when.until || !(entry.when.mttr || entry.when.lasting || fault.is_moment) ||
       result.expectations.empty()) {
     return std::nullopt;

@@ -98,7 +98,7 @@ bool keeps_written_data(const Component& component, const Profile& profile) {
                              [](const PartMeasure& one) { return one.info.name == "lost"; });
 }
 
-/// Follows a call to the first stores and queues on its ways. What users do next is their affair.
+/// Follows a call to the first store or queue on each path. It leaves out later calls by users.
 void add_reached_stores(const CallReference& call,
                         const Directory& directory,
                         std::vector<const Profile::Operation*>& seen,
