@@ -264,8 +264,8 @@ std::vector<std::string> assumptions_of(const ScenarioPlan& plan,
       "request counts as the slowest",
       "cores have a constant speed; CPU caches, scheduling and garbage collection are only "
       "modelled where the scenario has them",
-      "a message takes latency + bytes / bandwidth; connections are already open, and TCP "
-      "congestion control is not modelled",
+      "a message takes latency + bytes / bandwidth; connections are already open unless the "
+      "scenario opens them; TCP has no slow start, and slows down only for packet_loss",
       "service times and arrivals are independent random numbers"};
   if (plan.keys.run.warm_up.length == Duration::zero() && !plan.keys.run.warm_up.automatic) {
     assumptions.emplace_back(

@@ -49,6 +49,10 @@ class PacketLoss(Answers):
             self.assertGreater(during, 200e6, target)
             self.assertLess(after, 50e6, target)
 
+    def test_the_assumptions_do_not_deny_that_tcp_slows_down(self):
+        assumptions = " ".join(self.result(FAR, "run.duration=1s")["assumptions"])
+        self.assertIn("slows down only for packet_loss", assumptions)
+
     def test_loss_drops_whole_messages(self):
         failing = self.figures(FAR, ["error_rate(view, after 10s) > 0%"], "links[0].packet_loss=0%", "links[0].loss=1%")
         self.assertAlmostEqual(failing[0], 0.02, delta=0.005)
