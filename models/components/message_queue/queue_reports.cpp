@@ -135,10 +135,13 @@ void MessageQueue::note_unsafe_messages(Notices& notices) const {
                                     std::max(to_seconds(kernel().now()), 1e-3),
                       .since = region().world().calendar().date_of(*since)};
   if (options_.replicas == 1) {
-    writes.because = "has only one copy of its waiting messages";
-    writes.remedy = options_.acknowledge == Acknowledge::kAll
-                        ? "write brokers: 3 and replicas: 3"
-                        : "write brokers: 3, replicas: 3 and acknowledge: all";
+    const bool waits_for_all = options_.acknowledge == Acknowledge::kAll;
+    writes.because = "has only one copy of each message, and lost counts those that still wait";
+    writes.remedy = fmt::format("write {}replicas: 3{}",
+                                options_.brokers >= 3 ? ""
+                                : waits_for_all       ? "brokers: 3 and "
+                                                      : "brokers: 3, ",
+                                waits_for_all ? "" : " and acknowledge: all");
   }
   note_unsafe_writes(name(), std::move(writes), notices);
 }

@@ -76,6 +76,17 @@ class UnsafeWrites(Case):
         self.check(3, WRITES % (*CACHE, "crash: db"))
         self.check(3, WRITES % (*QUEUE, "kill: db, for: 1s, disk_lost: true"), "db={brokers: 1, replicas: 1}")
 
+    def test_the_remedy_for_a_single_copy_names_only_what_is_lacking(self):
+        scenario = WRITES % (*QUEUE, 'kill: "db[0]", for: 1s, disk_lost: true')
+        for keys, remedy in (("brokers: 3, acknowledge: all", "replicas: 3"),
+                             ("brokers: 3", "replicas: 3 and acknowledge: all"),
+                             ("brokers: 1, acknowledge: all", "brokers: 3 and replicas: 3")):
+            with self.subTest(keys=keys):
+                settings = "db={partitions: 3, replicas: 1, %s}" % keys, "db.fail_over_after=null"
+                reason = self.check(3, scenario, *settings)["objectives"][0]["reason"]
+                self.assertIn("counts those that still wait", reason)
+                self.assertRegex(reason, f"write {remedy}(?! and)")
+
     def test_a_server_that_keeps_or_hands_over_its_log_loses_nothing(self):
         for store, event, keys in (
                 (SQL, "do: db.switch_over", ()), (SQL, "do: db.roll", ()),
