@@ -159,8 +159,9 @@ ComparedSide read_stored_result(const std::filesystem::path& folder) {
     add_operations(document, side.values);
     for (const json& notice : document.value("notices", json::array())) {
       if (notice.at("code").get<std::string>() == to_string(NoticeCode::kLaterOverload)) {
-        side.later_overload = notice.at("text").get<std::string>();
-        break;
+        side.later_misses.add(NoticeCode::kLaterOverload,
+                              notice.value("subject", "an objective"),
+                              notice.at("text").get<std::string>());
       }
     }
     if (!side.counts_failures) {

@@ -22,7 +22,7 @@ struct ComparedSide {
   /// If they do not: the percentiles that the failures would change, such as "p99(send)".
   std::set<std::string> without_failures{};
   std::shared_ptr<const RunResult> result{};          ///< null for a stored result
-  std::string later_overload{};                       ///< the text of that notice, if it has one
+  Notices later_misses{};                             ///< those with the code kLaterOverload
   std::shared_ptr<const LaterCourse> later_course{};  ///< null unless it has run on
   std::vector<std::string> named{};  ///< the measures of objectives and limits that it can have
   std::uint64_t events = 0;          ///< of all runs that it took

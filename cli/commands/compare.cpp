@@ -99,6 +99,24 @@ std::vector<std::string> gone_operations(const Sides& sides) {
   return gone;
 }
 
+/// Names an objective that the second side misses only outside the compared time; empty if there
+/// is none. A miss that the first side does not share comes first.
+std::string later_miss_of_sides(const Notices& first, const Notices& second) {
+  if (second.all.empty()) {
+    return "";
+  }
+  const auto own = std::ranges::find_if(second.all, [&first](const Notice& one) {
+    return find_in(first.all, one.subject, &Notice::subject) == nullptr;
+  });
+  const bool is_shared = own == second.all.end();
+  const Notice& miss = is_shared ? second.all.front() : *own;
+  return fmt::format("{} {} outside the compared time{} {}.",
+                     is_shared ? "Neither side keeps" : "The second side does not keep",
+                     miss.subject,
+                     is_shared ? ". On the second," : ":",
+                     miss.text);
+}
+
 /// Writes the files and returns an exit status. Only a folder that the user named must be writable.
 int save(const std::filesystem::path& folder,
          const std::vector<reports::OutputFile>& files,
@@ -192,9 +210,9 @@ int compare(const CompareArguments& arguments) {
     return refuse(mistake.what());
   }
   text.gone = gone_operations(sides);
-  text.later_overload = sides.after.later_overload;
-  const bool has_new_overload = !text.later_overload.empty() && sides.before.later_overload.empty();
-  if ((has_new_overload || (!text.gone.empty() && limits.empty())) &&
+  text.later_overload = later_miss_of_sides(sides.before.later_misses, sides.after.later_misses);
+  const bool has_new_miss = !text.later_overload.empty() && sides.before.later_misses.all.empty();
+  if ((has_new_miss || (!text.gone.empty() && limits.empty())) &&
       text.gate.verdict == Verdict::kMet) {
     text.gate.verdict = Verdict::kInconclusive;
   }

@@ -156,6 +156,12 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
   return trials;
 }
 
+/// `check` shows the figures of the written run, so an answer says if its own are of the peak.
+reports::Findings with_peak_as_basis(reports::Findings answer, const planning::Trials& trials) {
+  answer.label("Basis", trials.moves_peaks() ? reports::kMovedPeaks : "");
+  return answer;
+}
+
 int plan_capacity(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::CapacityReport report =
@@ -199,12 +205,13 @@ int plan_survival(const PlanArguments& arguments) {
   if (Crew::is_helping()) {
     return kMet;
   }
-  return print_answer(arguments,
-                      trials,
-                      open_waits_of(trials),
-                      "survives " + arguments.survive,
-                      report,
-                      reports::findings_of(report, at_planned_load(arguments, trials)));
+  return print_answer(
+      arguments,
+      trials,
+      open_waits_of(trials),
+      "survives " + arguments.survive,
+      report,
+      with_peak_as_basis(reports::findings_of(report, at_planned_load(arguments, trials)), trials));
 }
 
 int plan_fix(const PlanArguments& arguments) {
@@ -235,12 +242,13 @@ int plan_data_move(const PlanArguments& arguments) {
 int plan_margins(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::MarginReport report = planning::find_margins(trials, arguments.target);
-  return print_answer(arguments,
-                      trials,
-                      open_waits_of(trials),
-                      "margins",
-                      report,
-                      reports::findings_of(report, at_planned_load(arguments, trials)));
+  return print_answer(
+      arguments,
+      trials,
+      open_waits_of(trials),
+      "margins",
+      report,
+      with_peak_as_basis(reports::findings_of(report, at_planned_load(arguments, trials)), trials));
 }
 
 int plan_availability(const PlanArguments& arguments) {

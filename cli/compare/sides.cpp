@@ -108,12 +108,11 @@ ComparedSide simulate_side(const std::string& file,
     }
   }
   doubt_later_steps(loaded.plan, run.result);
-  const Notice* const later = run.result.notices.find(NoticeCode::kLaterOverload);
   return {.values = compared_result(run.result),
           .run = reports::html::compared_run(run.result),
           .status = run.result.complete ? int{kMet} : exit_status_of(run.result),
           .result = planning::summary_of(run.result),
-          .later_overload = later == nullptr ? "" : later->text,
+          .later_misses = run.result.notices.only(NoticeCode::kLaterOverload),
           .later_course = later_course,
           .named = collected(named, [](const Expectation& one) { return one.name.text; }),
           .events = events};

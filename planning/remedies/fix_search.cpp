@@ -62,6 +62,9 @@ class FixSearch {
     const Examination& first = examiner_.examine({}, duty_, Rigour::kConfirmed);
     report_.before = first.outcome.verdict;
     report_.shortfall = first.outcome.shortfall;
+    const bool holds_curve =
+        has_curve_of_load(written_.plan) && (!first.run || first.run->has_constant_load);
+    report_.is_at_peak = (trials_.moves_peaks() || holds_curve) && !report_.shortfall.availability;
     if (report_.before == Verdict::kMet) {
       note_cold_start(first);
       return;

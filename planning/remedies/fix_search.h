@@ -24,6 +24,7 @@ struct RoomyFix {
 struct FixReport {
   Verdict before = Verdict::kInconclusive;  ///< of the scenario as it is
   Shortfall shortfall{};
+  bool is_at_peak = false;          ///< the load changes, and that shortfall is about its peak
   std::vector<std::string> load{};  ///< the overrides for the load to plan for
   double rate = 0;  ///< requests a second at that load, without the reserve; 0 if it is unknown
   Advice advice{};  ///< its remedies meet all conditions

@@ -108,9 +108,10 @@ void add_present_state(const FixReport& report, Findings& answer) {
   const planning::Shortfall& shortfall = report.shortfall;
   if (const std::string harm = harm_clause(shortfall); !harm.empty()) {
     answer.say(fmt::format(
-        "Without a change{}, {}{}.",
+        "Without a change{}{}, {}{}.",
         report.rate > 0 ? " at " + with_unit(report.rate * (1 + report.conditions.reserve), "1/s")
                         : "",
+        report.is_at_peak ? " and at the peak of the load" : "",
         harm,
         report.before == Verdict::kMissed ? "" : ", which is inconclusive"));
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <variant>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -255,6 +256,36 @@ std::string other_run_text(const planning::WhyReport& report) {
   return is_peak ? "At the peak, " : "In a longer run, ";
 }
 
+/// The headline of a later miss ends with a figure, after ": " or ", and ". This removes it if a
+/// group gives the same measure, from the run that `why` explains.
+std::string without_told_figure(std::string headline,
+                                const planning::WhyReport& report,
+                                const std::vector<Group>& groups) {
+  for (const Group& group : groups) {
+    const ExpectationResult& told = group.front()->objective;
+    const Notices later = report.asked().notices.only([&](const Notice& one) {
+      return one.code == NoticeCode::kLaterOverload && one.subject == told.text &&
+             !report.longer.empty() && told.verdict == Verdict::kMissed;
+    });
+    const NoticeValue* const value =
+        later.all.empty() ? nullptr
+                          : find_in(later.all.front().values, "figure", &NoticeValue::name);
+    const std::size_t start =
+        value == nullptr ? std::string::npos : headline.find(later.all.front().text);
+    if (start == std::string::npos) {
+      continue;
+    }
+    const auto& figure = std::get<std::string>(value->value);
+    if (const std::size_t at = headline.find(figure + ".", start); at != std::string::npos) {
+      const std::size_t colon = headline.rfind(": ", at);
+      const std::size_t comma = headline.rfind(", and ", at);
+      const std::size_t from = comma == std::string::npos ? colon : std::max(colon, comma);
+      headline.erase(from, at + figure.size() - from);
+    }
+  }
+  return headline;
+}
+
 /// "46% of view requests fail, against a limit of 0.1%. Also missed: p99(view) < 60ms."
 std::string group_text(const planning::WhyReport& report, const Group& group) {
   const ExplainedObjective& one = *group.front();
@@ -305,7 +336,8 @@ Findings findings_of(const planning::WhyReport& report, const Invocation& asked,
   const bool leads_with_group = !groups.empty() && is_a_miss(*groups.front().front()) &&
                                 (verdict.word == "MISSED" || !report.assumed.empty());
   answer.answer(report.assumed.empty() ? verdict.word : "",
-                leads_with_group ? group_text(report, groups.front()) : verdict.headline,
+                leads_with_group ? group_text(report, groups.front())
+                                 : without_told_figure(verdict.headline, report, groups),
                 verdict.colour);
   if (!report.stop_reason.empty() && report.asked().complete) {
     answer.qualify("the search was " + report.stop_reason.substr(0, report.stop_reason.find(". ")));

@@ -176,9 +176,7 @@ Findings findings_of(const ComparisonText& text, const std::vector<Change>& chan
   answer.answer_comparison(text.gate.verdict, verdict_text(text));
   const Change* const main = main_change(changes);
   answer.say(main == nullptr ? "" : change_text(*main));
-  answer.say(text.later_overload.empty()
-                 ? ""
-                 : fmt::format("On the second side, {}.", text.later_overload));
+  answer.say(text.later_overload);
   answer.say(text.gate.verdict == Verdict::kInconclusive && !text.gate.undecided.empty()
                  ? deciding_text(text)
                  : "");

@@ -81,7 +81,20 @@ class OneDay(Peaks):
     def test_the_other_commands_agree(self):
         points = json.loads(self.napkin(0, "sweep --vary web.cores=1,2 --effort 300k --json", EVENING))["points"]
         self.assertEqual([one["verdict"] for one in points], ["missed", "met"])
-        self.assertIn("At the peak, p95(view) is", self.napkin(3, "why", EVENING))
+        explained = self.napkin(3, "why", EVENING)
+        self.assertIn("but not at the peak of the day. To see it:", explained)
+        self.assertIn("At the peak, p95(view) is", explained)
+        self.assertEqual(explained.count("p95(view) is"), 1, explained)
+
+    def test_a_fix_says_that_its_figure_is_of_the_peak(self):
+        self.assertIn("Without a change and at the peak of the load, ", self.napkin(0, "plan --fix", EVENING))
+
+    def test_a_comparison_names_the_objective_and_the_sides_that_miss_it(self):
+        compare = ["compare", "--effort", "300k", "--fail-if", "p50(view) > +1000%"]
+        self.assertIn("Neither side keeps p95(view) < 1s outside the compared time. On the second, it holds",
+                      self.napkin(0, compare, EVENING, "users.timeout=2min"))
+        self.assertIn("The second side does not keep p95(view) < 1s outside the compared time: it holds",
+                      self.napkin(3, compare, EVENING.replace("cores: 1", "cores: 2"), "web.cores=1"))
 
 
 class SeveralLoads(Peaks):
