@@ -7,7 +7,7 @@ import type {Keys} from '../drawing/values.ts';
 import {rowsOf} from './rows.ts';
 import {childOf} from './schema.ts';
 import type {Path} from './schema.ts';
-import {longFormOf} from './short_forms.ts';
+import {longFormOf, withLongRemovals} from './short_forms.ts';
 import type {LongForm, Scope} from './short_forms.ts';
 
 /** Where a map is: the nearest kind or topic around it, and the keys from there. */
@@ -116,9 +116,10 @@ function rewritten(root: unknown, rootBase: unknown, whole: unknown): {data: unk
     if (typeof data !== 'object' || data === null) return data;
     if (Array.isArray(data)) return data.map((item, index) => within(item, undefined, around, [...path, index]));
     const site = siteOf(around, key => childOf(data, key) ?? childOf(base, key));
-    const map = withOwnKeys(data as Keys, site);
     // A probe has a call too, but its retries are something else.
-    const form = longFormOf(map, placesOf({...site, hasCall: false}), scope);
+    const places = placesOf({...site, hasCall: false});
+    const map = withLongRemovals(withOwnKeys(data as Keys, site), places, base);
+    const form = longFormOf(map, places, scope);
     if (form) {
       forms.push({...form, path});
       return within(form.map, base, around, path);

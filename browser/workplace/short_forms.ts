@@ -168,13 +168,46 @@ for (const rule of SHORT_FORMS) {
   }
 }
 
+function rulesFor(key: string, places: string[]): Rule[] {
+  return (RULES_BY_KEY.get(key) ?? []).filter(rule => rule.in.split(' ').some(place => places.includes(place)));
+}
+
 /** Writes out the first short form among the keys of a map. `places` are the names of the map as in `in` of a rule. */
 export function longFormOf(map: Keys, places: string[], scope: Scope = {}): LongForm | undefined {
   for (const key of Object.keys(map)) {
-    for (const rule of RULES_BY_KEY.get(key) ?? []) {
-      const form = rule.in.split(' ').some(place => places.includes(place)) && byRule(rule, map, key, scope);
+    for (const rule of rulesFor(key, places)) {
+      const form = byRule(rule, map, key, scope);
       if (form) return form;
     }
   }
   return undefined;
+}
+
+/** `map` with a null for each key of `written` that only the base has. A nested map keeps its further keys. */
+function withNullsFor(written: Keys, map: Keys, base: unknown): Keys {
+  const result = {...map};
+  for (const [key, inner] of Object.entries(written)) {
+    const [own, before] = [childOf(map, key), childOf(base, key)];
+    if (isKeys(inner) && isKeys(before)
+      && (own === undefined ? Object.keys(before).some(one => !Object.hasOwn(inner, one)) : isKeys(own))) {
+      result[key] = withNullsFor(inner, isKeys(own) ? own : {}, before);
+    } else if (own === undefined && before !== undefined) {
+      result[key] = null;
+    }
+  }
+  return result;
+}
+
+/** In a map above a base, null for a short form removes the keys of its long form. */
+export function withLongRemovals(map: Keys, places: string[], base: unknown): Keys {
+  let result = map;
+  for (const key of Object.keys(map)) {
+    if (map[key] !== null || !isKeys(base) || Object.hasOwn(base, key)) continue;
+    const rule = rulesFor(key, places).find(({write}) => !Object.hasOwn(write, key));
+    if (!rule) continue;
+    const others = Object.entries(result).filter(([one]) => one !== key);
+    const written = Object.entries(rule.write).filter(([one]) => !Object.hasOwn(rule.match, one));
+    if (written.length > 0) result = withNullsFor(Object.fromEntries(written), Object.fromEntries(others), base);
+  }
+  return result;
 }

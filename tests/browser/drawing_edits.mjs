@@ -228,6 +228,18 @@ test('short forms are drawn as their long forms, also in a base', () => {
   assert.deepEqual(drawn(designOf('extends: b.yaml', {'b.yaml': SHORT})), drawn(designOf(LONG)));
 });
 
+test('null for a short form removes its long form from the base', () => {
+  const above = (base, own) =>
+    designOf(`extends: b.yaml\ncomponents: {a: {${own}}}`, {'b.yaml': `components: {a: {${base}}}`}).data.components.a;
+  assert.deepEqual(above('kind: sql, read_replicas: 2', 'read_replicas: null'),
+    {kind: 'sql', replicas: null, read_from: null});
+  assert.deepEqual(above('kind: sql, read_replicas: 2', 'read_replicas: null, replicas: 2'),
+    {kind: 'sql', replicas: '2', read_from: null});
+  assert.deepEqual(above('kind: balancer, retries: 2', 'retries: null'), {kind: 'balancer', retry: null});
+  assert.deepEqual(above('kind: balancer, retry: {retries: 2, within: 1s}', 'retries: null').retry,
+    {retries: null, within: '1s'});
+});
+
 test('the page can apply each rule for a short form', () => {
   const samples = {'': '1ms', count: '3', number: '2', fraction: '0.5', rate: '5/s', duration: '1s', text: 'a',
     queue: 'queue', service: 'service', list: ['a'], map: {call: 'a'}};
