@@ -22,7 +22,7 @@ void declare(Declaration<CrashInPlace>& keys) {
       .required()
       .help("hosts whose process crashes and restarts in place, a database in its restart_takes");
   keys.check([](const CrashInPlace&, const KeyPlaces& places) {
-    refuse_duration(places, "crash", "to keep it down for that time, write kill in place of crash");
+    refuse_duration(places, "crash", "or, for an outage of that length, only change crash to kill");
   });
 }
 

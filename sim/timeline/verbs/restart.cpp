@@ -20,7 +20,7 @@ void declare(Declaration<Restart>& keys) {
   keys.address<Address>("restart", &Restart::hosts).required().help("crashed hosts that restart");
   keys.check([](const Restart&, const KeyPlaces& places) {
     refuse_duration(
-        places, "restart", "to keep it down for that time, write kill in place of restart");
+        places, "restart", "or, for an outage of that length, only change restart to kill");
   });
 }
 
