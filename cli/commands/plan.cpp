@@ -158,7 +158,7 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
 
 /// `check` shows the figures of the written run, so an answer says if its own are of the peak.
 reports::Findings with_peak_as_basis(reports::Findings answer, const planning::Trials& trials) {
-  answer.label("Basis", trials.moves_peaks() ? reports::kMovedPeaks : "");
+  answer.label("Load", trials.moves_peaks() ? reports::kMovedPeaks : "");
   return answer;
 }
 

@@ -270,7 +270,7 @@ Findings findings_of(const CostReport& report, const Invocation& asked) {
     answer.next(command_to_test(report.conditions, asked, report.grid.settings(cheapest->point)));
   }
   answer.note(report.conditions.survive.empty() ? "" : kBusiestDie);
-  answer.label("Basis", report.moves_peaks ? kMovedPeaks : "");
+  answer.label("Load", report.moves_peaks ? kMovedPeaks : "");
   answer.note(states_text(report) + ". " + effort_text(report.effort) + ".");
   answer.note("The ranking is by machines and storage, without data transfer.");
   return answer;
