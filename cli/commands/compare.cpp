@@ -99,16 +99,21 @@ std::vector<std::string> gone_operations(const Sides& sides) {
   return gone;
 }
 
+/// Null if the first side shares each later miss of the second one.
+const Notice* new_later_miss(const Notices& first, const Notices& second) {
+  return find_in(second.all, true, [&first](const Notice& one) {
+    return find_in(first.all, one.subject, &Notice::subject) == nullptr;
+  });
+}
+
 /// Names an objective that the second side misses only outside the compared time; empty if there
 /// is none. A miss that the first side does not share comes first.
 std::string later_miss_of_sides(const Notices& first, const Notices& second) {
   if (second.all.empty()) {
     return "";
   }
-  const auto own = std::ranges::find_if(second.all, [&first](const Notice& one) {
-    return find_in(first.all, one.subject, &Notice::subject) == nullptr;
-  });
-  const bool is_shared = own == second.all.end();
+  const Notice* const own = new_later_miss(first, second);
+  const bool is_shared = own == nullptr;
   const Notice& miss = is_shared ? second.all.front() : *own;
   return fmt::format("{} {} outside the compared time{} {}.",
                      is_shared ? "Neither side keeps" : "The second side does not keep",
@@ -211,7 +216,8 @@ int compare(const CompareArguments& arguments) {
   }
   text.gone = gone_operations(sides);
   text.later_overload = later_miss_of_sides(sides.before.later_misses, sides.after.later_misses);
-  const bool has_new_miss = !text.later_overload.empty() && sides.before.later_misses.all.empty();
+  const bool has_new_miss =
+      new_later_miss(sides.before.later_misses, sides.after.later_misses) != nullptr;
   if ((has_new_miss || (!text.gone.empty() && limits.empty())) &&
       text.gate.verdict == Verdict::kMet) {
     text.gate.verdict = Verdict::kInconclusive;

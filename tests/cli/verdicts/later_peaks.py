@@ -89,6 +89,14 @@ class OneDay(Peaks):
     def test_a_fix_says_that_its_figure_is_of_the_peak(self):
         self.assertIn("Without a change and at the peak of the load, ", self.napkin(0, "plan --fix", EVENING))
 
+    def test_a_miss_of_the_first_side_excuses_no_other_miss_of_the_second(self):
+        two = EVENING.replace("components:", """components:
+  buyers: {kind: clients, arrivals: {daily: {peak: 8.5/s}}, calls: shop.buy, timeout: 1min}
+  shop: {kind: service, cores: 2, on: {buy: [{work: {exponential: 100ms}}]}}""")
+        two = two.replace("expect: [", "expect: [p95(buy) < 1s, ")
+        compare = ["compare", "--effort", "300k", "--fail-if", "p50(view) > +1000%"]
+        self.assertIn("The second side does not keep p95(buy) < 1s", self.napkin(3, compare, two, "shop.cores=1"))
+
     def test_a_comparison_names_the_objective_and_the_sides_that_miss_it(self):
         compare = ["compare", "--effort", "300k", "--fail-if", "p50(view) > +1000%"]
         self.assertIn("Neither side keeps p95(view) < 1s outside the compared time. On the second, it holds",
