@@ -198,7 +198,7 @@ class Answers(Calls):
 
     def test_a_crash_cannot_last(self) -> None:
         self.compose('  web: {image: a, ports: ["80"]}')
-        self.assertIn("to keep it down for that time, write kill",
+        self.assertIn("only change crash to kill",
                       self.napkin("run", "x.yaml", "--set", "timeline=[{at: 9s, crash: web, for: 9s}]",
                                   status=(2,)))
 

@@ -151,9 +151,9 @@ class Places(unittest.TestCase):
         east = "regions: {east: {}, west: {}}\n"
         for text, word, correction, old, new in (
                 (SHOP + "machines: {box: {vcpus: 4, price: -$1}}\n", "-$1", "at least $0", "-$1", "$0"),
-                (SHOP + "timeline: [{at: 1s, crash: web, for: 2s}]\n", "2s", "write kill", "crash", "kill"),
-                (SHOP + "timeline: [{mtbf: 1s, crash: web, mttr: 2s}]\n", "2s", "write kill", "crash", "kill"),
-                (SHOP + "timeline: [{at: 1s, restart: web, for: 2s}]\n", "2s", "write kill", "restart", "kill"),
+                (SHOP + "timeline: [{at: 1s, crash: web, for: 2s}]\n", "2s", "to kill", "crash", "kill"),
+                (SHOP + "timeline: [{mtbf: 1s, crash: web, mttr: 2s}]\n", "2s", "to kill", "crash", "kill"),
+                (SHOP + "timeline: [{at: 1s, restart: web, for: 2s}]\n", "2s", "to kill", "restart", "kill"),
                 (SHOP + "timeline: [{at: 1s, resume: web, for: 2s}]\n", "2s", "remove for", ", for: 2s", ""),
                 (SHOP + "timeline: [{at: 1s, heal: true, for: 2s}]\n", "2s", "remove for", ", for: 2s", ""),
                 (SHOP + "regions: {eu: {zones: 2, between_zones: {bandwidth: 1Gbps}}}\n", "bandwidth", "remove it",
