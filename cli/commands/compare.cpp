@@ -100,19 +100,20 @@ std::vector<std::string> gone_operations(const Sides& sides) {
 }
 
 /// Null if the first side shares each later miss of the second one.
-const Notice* new_later_miss(const Notices& first, const Notices& second) {
-  return find_in(second.all, true, [&first](const Notice& one) {
-    return find_in(first.all, one.subject, &Notice::subject) == nullptr;
+const Notice* new_later_miss(const Sides& sides) {
+  return find_in(sides.after.later_misses.all, true, [&sides](const Notice& one) {
+    return find_in(sides.before.later_misses.all, one.subject, &Notice::subject) == nullptr;
   });
 }
 
 /// Names an objective that the second side misses only outside the compared time; empty if there
 /// is none. A miss that the first side does not share comes first.
-std::string later_miss_of_sides(const Notices& first, const Notices& second) {
+std::string later_miss_of_sides(const Sides& sides) {
+  const Notices& second = sides.after.later_misses;
   if (second.all.empty()) {
     return "";
   }
-  const Notice* const own = new_later_miss(first, second);
+  const Notice* const own = new_later_miss(sides);
   const bool is_shared = own == nullptr;
   const Notice& miss = is_shared ? second.all.front() : *own;
   return fmt::format("{} {} outside the compared time{} {}.",
@@ -215,9 +216,8 @@ int compare(const CompareArguments& arguments) {
     return refuse(mistake.what());
   }
   text.gone = gone_operations(sides);
-  text.later_overload = later_miss_of_sides(sides.before.later_misses, sides.after.later_misses);
-  const bool has_new_miss =
-      new_later_miss(sides.before.later_misses, sides.after.later_misses) != nullptr;
+  text.later_overload = later_miss_of_sides(sides);
+  const bool has_new_miss = new_later_miss(sides) != nullptr;
   if ((has_new_miss || (!text.gone.empty() && limits.empty())) &&
       text.gate.verdict == Verdict::kMet) {
     text.gate.verdict = Verdict::kInconclusive;
