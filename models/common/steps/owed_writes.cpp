@@ -46,9 +46,11 @@ std::uint64_t number_callees(StepActions& actions, std::vector<std::string>& nam
   for (StepAction& action : actions) {
     StepAction::Callees& callees = action.callees;
     if (const CallReference* const callee = callee_of_action(action)) {
-      add_once(names, callee->text());
-      const std::ptrdiff_t number = std::ranges::find(names, callee->text()) - names.begin();
-      callees.own = std::uint64_t{1} << std::min(number, kLastBit);
+      const std::string name = callee->text();
+      if (std::ssize(names) < kLastBit) {  // Further callees share the last bit.
+        add_once(names, name);
+      }
+      callees.own = std::uint64_t{1} << (std::ranges::find(names, name) - names.begin());
     }
     callees.inner = callees.own;
     visit_inner_actions(action, [&](StepActions& inner, bool follows_failure) {
@@ -79,12 +81,16 @@ void mark_later_callees(std::span<StepAction> actions,
       mark_later_callees(
           part, later | (is_loop ? inner : 0), replaced | (follows_failure ? inner : 0));
     });
-    for (StepAction& part :
-         action.kind == kParallel ? std::span(action.children) : std::span<StepAction>()) {
-      std::uint64_t others = 0;
-      for (const StepAction& other : action.children) {
-        others |= &other == &part ? 0 : other.callees.inner;
-      }
+    const std::span<StepAction> parts =
+        action.kind == kParallel ? std::span(action.children) : std::span<StepAction>();
+    std::uint64_t in_any = 0;
+    std::uint64_t in_several = 0;
+    for (const StepAction& part : parts) {
+      in_several |= in_any & part.callees.inner;
+      in_any |= part.callees.inner;
+    }
+    for (StepAction& part : parts) {
+      const std::uint64_t others = in_several | (in_any & ~part.callees.inner);
       mark_later_callees(std::span(&part, 1), later | others, replaced);
     }
     later |= inner;
