@@ -222,12 +222,12 @@ questions:
     answer: Then some changes would stay on the device.
     runs:
       - set: ['components.devices.on.change[1].retry.retries=0']
-        shows: {error_rate(save_together): 11.2%}
+        shows: {error_rate(save_together): 10.2%}
   - ask: What if a device did not read its list when it is online again?
     answer: Some phones would keep old files.
     runs:
       - set: ['components.devices.on.catch_up=[{respond: ok}]']
-        shows: {items(offline): 21.4, added(old): 5.8}
+        shows: {items(offline): 21.4, added(old): 4.6}
   - ask: What if the API did not remove old versions from the cache?
     answer: Devices would get them, and try in vain to save.
     runs:

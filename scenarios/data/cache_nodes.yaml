@@ -66,11 +66,11 @@ questions:
         shows: {"utilisation(modulo_rows, 15s..17s)": 100%}
   - ask: Why has each server 1,000 points on the ring?
     answer: >-
-      With one point, chance decides how many keys a server gets. Here the new one gets 350, and a share of
+      With one point, chance decides how many keys a server gets. Here the new one gets about 330, and a share of
       833 would be fair.
     runs:
       - set: [components.ring.virtual_nodes=1]
-        shows: {"completed(ring_rows.read, 15s..30s)": 350}
+        shows: {"completed(ring_rows.read, 15s..30s)": 332}
   - ask: Are 20 small servers better than five?
     answer: Each holds fewer keys, so the database notices a dead one less.
     runs:

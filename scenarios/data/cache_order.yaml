@@ -82,7 +82,7 @@ questions:
     runs:
       - set:
           - 'components.web.on.write_before=[{call: before.delete}, {call: before_rows.add}, {call: before.delete}]'
-        shows: {"error_rate(read_before, 0s..10s)": 4.45%}
+        shows: {"error_rate(read_before, 0s..10s)": 3.44%}
   - ask: How can the web server be sure that the entry is gone?
     answer: >-
       It repeats the deletion until the cache confirms it. The timeout must be short, because the server stops
@@ -94,7 +94,7 @@ questions:
           - expect=["error_rate(read_after, 16s..20s) < 1%"]
         shows: {"error_rate(read_after, 16s..20s)": 0%}
   - ask: Why delete at all, if entries expire after ten seconds?
-    answer: Popular prices would be old nearly half of the time.
+    answer: Popular prices would be old for over a third of the time.
     runs:
       - set: ['components.web.on.write_before=[{call: before_rows.add}]']
-        shows: {"error_rate(read_before, 0s..10s)": 44.4%}
+        shows: {"error_rate(read_before, 0s..10s)": 38.2%}

@@ -105,4 +105,4 @@ questions:
     answer: The queue keeps each order longer, so it loses more of them.
     runs:
       - set: [params.distance=100ms]
-        shows: {lost(to_west): 21.7}
+        shows: {lost(to_west): 20.6}

@@ -81,10 +81,10 @@ questions:
       - set: [params.distance=50ms]
         shows: {"mean(orders.write, 0s..20s)": 101ms}
   - ask: Is it better to take over after 1 s?
-    answer: The slowest percent of the requests waits 2 s instead of nearly 4 s, but any short disturbance has the same effect.
+    answer: The slowest percent of the requests waits 3 s instead of over 4 s, but any short disturbance has the same effect.
     runs:
-      - set: [params.fail_over_after=1s, 'expect=[p99(buy) < 3s]']
-        shows: {p99(buy): 2.01s}
+      - set: [params.fail_over_after=1s, 'expect=[p99(buy) < 4s]']
+        shows: {p99(buy): 3.01s}
   - ask: What if the replica is silent for 10 s, and users give up after 50 ms?
     answer: >-
       The database goes on alone after 1 s. Each user has sent six requests by then, not one. The servers

@@ -55,7 +55,7 @@ questions:
       - set:
           - components.same_rows.cores=8
           - expect=["error_rate(same, 17s..18s) < 1%", "utilisation(same_rows, 8s..12s) < 90%"]
-        shows: {"error_rate(same, 17s..18s)": 0%, "utilisation(same_rows, 8s..12s)": 12.7%}
+        shows: {"error_rate(same, 17s..18s)": 0%, "utilisation(same_rows, 8s..12s)": 16.5%}
   - ask: How much jitter is needed?
     answer: With 20%, the 2,000 entries expire within two seconds, which the database can stand.
     runs:

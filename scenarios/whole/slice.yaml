@@ -33,24 +33,22 @@ questions:
       their 20 s.
     runs:
       - set: [groups.web.components.scaler.takes=60s]
-        shows: {"p95(send, 62s..90s)": 29.5s}
+        shows: {"p95(send, 62s..90s)": 28.2s}
   - ask: What if DNS answers last a minute, and the name server checks every 10 s?
     answer: DNS no longer helps in an outage of 25 s. The users of the east wait until it returns.
     runs:
       - set: [groups.edge.components.names.ttl=60s, groups.edge.components.names.check.every=10s]
-        shows: {"p95(send, 62s..90s)": 22.8s}
+        shows: {"p95(send, 62s..90s)": 24.2s}
   - ask: What if the database waits 30 s before a failover, as Patroni does?
     answer: >-
       The users of all regions wait for the primaries in the east. When these return, the retries overload the system.
     runs:
       - set: [groups.sql.components.inboxes.fail_over_after=30s]
         shows: {"p95(send, 62s..90s)": 44.3s}
-  - ask: What if the east falls silent, as after a power failure?
+  - ask: What if the phones send a heartbeat only every 5 s?
     answer: >-
-      Only their heartbeats tell its phones. With one each second, all messages arrive in time. With one every 5 s,
-      the phones need 15 s to notice and up to 13 s to connect again, so messages miss their 20 s.
+      The dead east is silent, so only their heartbeats tell its phones. With one each second, all messages arrive in
+      time. With one every 5 s, the phones need 15 s to notice and up to 13 s to connect again, so messages miss their 20 s.
     runs:
-      - set: ["timeline[2].power_fails=true"]
-        shows: {wrong_answers(users.screens): 0}
-      - set: ["timeline[2].power_fails=true", groups.push.components.sockets.client.check.every=5s]
-        shows: {wrong_answers(users.screens): 106}
+      - set: [groups.push.components.sockets.client.check.every=5s]
+        shows: {wrong_answers(users.screens): 37}

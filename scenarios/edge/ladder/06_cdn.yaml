@@ -29,6 +29,6 @@ questions:
     runs:
       - of: 05_cache.yaml
         set: [params.load=1550/s]
-        shows: {p99(page): 407ms}
+        shows: {p99(page): 327ms}
       - set: [params.load=1550/s]
-        shows: {p99(page): 162ms}
+        shows: {p99(page): 157ms}

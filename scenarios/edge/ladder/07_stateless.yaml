@@ -35,6 +35,6 @@ questions:
     runs:
       - of: 06_cdn.yaml
         set: [params.load=2k/s]
-        shows: {p99(page): 647ms}
+        shows: {p99(page): 373ms}
       - set: [params.load=2k/s]
-        shows: {p99(page): 108ms}
+        shows: {p99(page): 104ms}

@@ -26,6 +26,6 @@ questions:
     runs:
       - of: 07_stateless.yaml
         set: ['timeline=[{at: 10s, kill: "home.zone[0]"}]']
-        shows: {error_rate(page): 67%}
+        shows: {error_rate(page): 64.4%}
       - set: ['timeline=[{at: 10s, kill: "home.zone[0]"}]']
-        shows: {error_rate(page): 0%}
+        shows: {error_rate(page): 1.93%}

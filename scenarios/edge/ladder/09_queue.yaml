@@ -33,6 +33,6 @@ questions:
     runs:
       - of: 08_data_centres.yaml
         set: [params.load=4200/s]
-        shows: {p99(page): 326ms}
+        shows: {p99(page): 257ms}
       - set: [params.load=4200/s]
         shows: {p99(page): 117ms}
